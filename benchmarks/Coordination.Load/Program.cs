@@ -6,8 +6,8 @@ using Coordination.Load.Servers;
 
 const string Usage = """
     run      one load:   --operation get|synced-get|set|exists|create|mix|sessions|events --client raw|ours|java
-                         --server ours|ours-durable|ours-cluster|ours-aot|ours-durable-aot|bare|zk|zk-memory
-                                  |zk-cluster|etcd-cluster|ADDRESS:PORT[,…]
+                         --server ours|ours-durable|ours-cluster|ours-aot|ours-durable-aot|bare|bare-durable
+                                  |zk|zk-memory|zk-cluster|etcd-cluster|ADDRESS:PORT[,…]
                          --connections N --depth N --size BYTES --znodes N --read-percent N --rate N
                          --warm-up SECONDS --seconds SECONDS --rounds N
     compare  ratios:     --only NAME[,…] --rounds N --seconds SECONDS --warm-up SECONDS --first-warm-up SECONDS
@@ -26,9 +26,10 @@ if (args is [])
     return 2;
 }
 
-if (args is ["bare", var port, var threads, var dataLength])
+if (args is ["bare", var port, var threads, var dataLength, .. var folder])
 {
-    BareServer.Run(Number(port), Number(threads), Number(dataLength)); // Started by this program itself.
+    // Started by this program itself.
+    BareServer.Run(Number(port), Number(threads), Number(dataLength), folder.FirstOrDefault());
     return 0;
 }
 

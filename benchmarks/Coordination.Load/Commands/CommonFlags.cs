@@ -36,14 +36,15 @@ internal static class CommonFlags
             "ours-aot" => ServerKind.OursAot,
             "ours-durable-aot" => ServerKind.OursDurableAot,
             "bare" => ServerKind.Bare,
+            "bare-durable" => ServerKind.BareDurable,
             "zk" => ServerKind.ZooKeeper,
             "zk-memory" => ServerKind.ZooKeeperInMemory,
             "ours-cluster" => ServerKind.OursCluster,
             "zk-cluster" => ServerKind.ZooKeeperCluster,
             "etcd-cluster" => ServerKind.EtcdCluster,
             _ => throw new UsageException(
-                $"{name}: a server is ours, ours-durable, ours-cluster, ours-aot, ours-durable-aot, bare, zk, "
-                + "zk-memory, zk-cluster, etcd-cluster or an address."),
+                $"{name}: a server is ours, ours-durable, ours-cluster, ours-aot, ours-durable-aot, bare, "
+                + "bare-durable, zk, zk-memory, zk-cluster, etcd-cluster or an address."),
         };
         return await LoadServer.StartAsync(kind, options);
     }

@@ -1,5 +1,6 @@
 using Coordination.Load.Comparisons;
 using Coordination.Load.Containers;
+using Coordination.Load.Disks;
 using Coordination.Load.Locks;
 using Coordination.Load.Pools;
 using Coordination.Load.Reporting;
@@ -33,6 +34,8 @@ internal static class CompareCommand
             Ours = ServerKind.OursDurable,
         },
         new LoadComparison("durable-one-set", One(LoadOperation.Set), NotSlower) { Ours = ServerKind.OursDurable },
+        new DiskLimitComparison("disk-limit", share: 0.7),
+        new SnapshotComparison("snapshot", share: 0.9, mostPauseMs: 20),
         new LoadComparison("half-get", new LoadPlan { Operation = LoadOperation.Get }, HalfP99) { IsAtHalf = true },
         new LoadComparison("half-set", new LoadPlan { Operation = LoadOperation.Set }, HalfP99) { IsAtHalf = true },
         new LoadComparison("sessions", new LoadPlan { Operation = LoadOperation.Sessions, Depth = 1 }, Threefold),

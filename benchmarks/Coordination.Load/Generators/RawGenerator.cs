@@ -8,14 +8,18 @@ namespace Coordination.Load.Generators;
 /// <summary>The lean generator: see <see cref="RawLoop"/>.</summary>
 internal static class RawGenerator
 {
-    public static async Task<LoadResult> RunAsync(LoadServer server, LoadPlan plan)
+    /// <summary>Runs a plan whose znodes exist.</summary>
+    /// <param name="server">The server.</param>
+    /// <param name="plan">The load.</param>
+    /// <param name="timed">See <see cref="LoadTally.Timed"/>.</param>
+    public static async Task<LoadResult> RunAsync(LoadServer server, LoadPlan plan, Action<long, long>? timed = null)
     {
         var window = new LoadWindow(plan.WarmUp, plan.Measured);
 
         // Opening a session costs a client as much as a server, so that one thread would be the limit.
         int threads = plan.Operation == LoadOperation.Sessions ? Environment.ProcessorCount : 1;
         LoadPlan share = plan with { Connections = plan.Connections / threads, Rate = plan.Rate / threads };
-        LoadTally[] tallies = [.. Enumerable.Range(0, threads).Select(_ => new LoadTally(window))];
+        LoadTally[] tallies = [.. Enumerable.Range(0, threads).Select(_ => new LoadTally(window) { Timed = timed })];
         RawLoop[] loops = [.. tallies.Select(tally => Begin(server, share, tally, window))];
         window.Start();
         var cpu = new CpuMeter(server.ProcessIds, Environment.ProcessId);

@@ -7,6 +7,9 @@ internal sealed class LoadTally(LoadWindow window)
 
     public LatencyHistogram Latency { get; } = new();
 
+    /// <summary>Called with the beginning and the end of each latency that counts.</summary>
+    public Action<long, long>? Timed { get; init; }
+
     /// <summary>The number of refused operations and wrong answers.</summary>
     public long Errors { get; private set; }
 
@@ -35,8 +38,10 @@ internal sealed class LoadTally(LoadWindow window)
     /// <summary>Records a latency without an operation.</summary>
     public void Time(long sentAt, long now)
     {
-        if (window.SliceOf(now) >= 0)
-            Latency.Record(now - sentAt);
+        if (window.SliceOf(now) < 0)
+            return;
+        Latency.Record(now - sentAt);
+        Timed?.Invoke(sentAt, now);
     }
 
     /// <summary>Counts an error, also outside of the measured window.</summary>

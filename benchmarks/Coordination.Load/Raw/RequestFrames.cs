@@ -25,7 +25,7 @@ internal sealed class RequestFrames
         _gets = Frames(plan.Znodes, i => plan.Operation == LoadOperation.Exists
             ? RawConnection.Frame(new ExistsRequest(plan.Znode(i)))
             : RawConnection.Frame(new GetDataRequest(plan.Znode(i))));
-        _sets = Frames(plan.Znodes, i => RawConnection.Frame(new SetDataRequest(plan.Znode(i), data, -1)));
+        _sets = Frames(plan.Znodes, i => SetFrame(plan.Znode(i), data));
         _creates = plan.Operation == LoadOperation.Create
             ? Frames(plan.Connections, i => CreateFrame(plan.Parent(i) / FirstName, data))
             : [];
@@ -44,6 +44,9 @@ internal sealed class RequestFrames
     /// <summary>A request that creates a persistent znode with an open ACL, the default of all clients.</summary>
     public static byte[] CreateFrame(ZPath path, byte[] data) => RawConnection.Frame(
         new CreateRequest(path, data, Acl.Open, CreateMode.Persistent, WithStat: false));
+
+    /// <summary>A request that sets the data of a znode, whatever its version is.</summary>
+    public static byte[] SetFrame(ZPath path, byte[] data) => RawConnection.Frame(new SetDataRequest(path, data, -1));
 
     private static byte[][] Frames(int count, Func<int, byte[]> make) => [.. Enumerable.Range(0, count).Select(make)];
 

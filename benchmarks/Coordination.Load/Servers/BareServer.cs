@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Coordination.Load.Disks;
 using Coordination.Load.Raw;
 using Coordination.Protocol;
 using Coordination.Requests;
@@ -8,7 +9,8 @@ namespace Coordination.Load.Servers;
 /// <summary>
 /// The least server that speaks ZooKeeper's protocol. Each thread accepts connections, and answers all requests of a
 /// receive with one send. The answers are made in advance. The server stores nothing and checks nothing. So its
-/// throughput is the limit that the sockets of this machine set for any server.
+/// throughput is the limit that the sockets of this machine set for any server. With a folder, it writes the requests
+/// of all connections that one wait has found ready to a <see cref="BareLog"/>, and answers after the one sync.
 /// </summary>
 internal sealed class BareServer
 {
@@ -24,14 +26,16 @@ internal sealed class BareServer
     // Behind an incomplete request there is always room for more of it.
     private readonly byte[] _received = new byte[FrameScanner.PrefixBytes + MaxFrameBytes];
     private readonly JuteWriter _sending = new();
+    private readonly BareCommits? _commits;
     private BareServer[] _all = [];
 
     // Other threads read the first and add to the second.
     private volatile bool _isWatched;
     private int _changes;
 
-    private BareServer(int port, BareAnswers answers)
+    private BareServer(int port, BareAnswers answers, string? folder)
     {
+        _commits = folder is null ? null : new BareCommits(new BareLog(folder));
         _answers = answers;
         _listener = RawSocket.Listen(port);
         _epoll.Watch(_listener, _listener.Descriptor);
@@ -41,10 +45,11 @@ internal sealed class BareServer
     /// <param name="port">The port on the loopback address.</param>
     /// <param name="threads">The number of threads. The kernel distributes the connections over them.</param>
     /// <param name="dataLength">The length of the data that every get returns, in bytes.</param>
-    public static void Run(int port, int threads, int dataLength)
+    /// <param name="folder">The folder for the log; null for none.</param>
+    public static void Run(int port, int threads, int dataLength, string? folder)
     {
         var answers = new BareAnswers(dataLength);
-        BareServer[] all = [.. Enumerable.Range(0, threads).Select(_ => new BareServer(port, answers))];
+        BareServer[] all = [.. Enumerable.Range(0, threads).Select(_ => new BareServer(port, answers, folder))];
         foreach (BareServer one in all)
             one._all = all;
         Thread[] running = [.. all.Select(one => new Thread(one.Serve))];
@@ -67,6 +72,8 @@ internal sealed class BareServer
                 else if (_clients.TryGetValue(key, out Client? client)) // An earlier event may have ended it.
                     Receive(client);
             }
+
+            _commits?.Commit();
         }
     }
 
@@ -93,7 +100,9 @@ internal sealed class BareServer
     {
         _sending.Clear();
         bool isOpen = true;
+        bool writes = false;
         int changes = 0;
+        ReadOnlySpan<byte> all = received;
         FrameStatus status;
         while ((status = FrameScanner.Scan(received, MaxFrameBytes, out int length)) == FrameStatus.Complete)
         {
@@ -101,6 +110,7 @@ internal sealed class BareServer
             received = received[(FrameScanner.PrefixBytes + length)..];
             var operation = (OpCode)BinaryPrimitives.ReadInt32BigEndian(request[sizeof(int)..]);
             _answers.Write(_sending, operation, request);
+            writes |= operation is OpCode.SetData or OpCode.Create;
             switch (operation)
             {
                 case OpCode.SetData:
@@ -119,7 +129,11 @@ internal sealed class BareServer
         client.Begun = received.ToArray(); // This allocates nothing if there is no rest.
         if (changes > 0)
             Announce(changes);
-        return client.Socket.SendAll(_sending.WrittenSpan) && isOpen && status != FrameStatus.Malformed;
+        if (writes && _commits is not null)
+            _commits.Add(client.Socket, all[..^received.Length], _sending.WrittenSpan);
+        else
+            isOpen &= client.Socket.SendAll(_sending.WrittenSpan);
+        return isOpen && status != FrameStatus.Malformed;
     }
 
     // A thread without watchers is not woken, as that costs more than an answer.

@@ -30,7 +30,7 @@ internal static class ClusterState
     /// <summary>Whether a member leads.</summary>
     public static async Task<bool> LeadsAsync(ServerKind kind, IPEndPoint member) => kind == ServerKind.EtcdCluster
         ? (await GetAsync(member, "metrics")).Contains("\netcd_server_is_leader 1\n", StringComparison.Ordinal)
-        : (await AskAsync(member)).Contains("Mode: leader", StringComparison.Ordinal);
+        : (await AskAsync(member, "srvr")).Contains("Mode: leader", StringComparison.Ordinal);
 
     private static async Task<string> GetAsync(IPEndPoint member, string page)
     {
@@ -44,13 +44,14 @@ internal static class ClusterState
         }
     }
 
-    private static async Task<string> AskAsync(IPEndPoint member)
+    /// <summary>The answer to a four-letter word; empty if the member cannot be reached.</summary>
+    public static async Task<string> AskAsync(IPEndPoint member, string word)
     {
         using var client = new TcpClient();
         try
         {
             await client.ConnectAsync(member);
-            await client.GetStream().WriteAsync("srvr"u8.ToArray());
+            await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(word));
             using var reader = new StreamReader(client.GetStream(), Encoding.ASCII);
             return await reader.ReadToEndAsync();
         }

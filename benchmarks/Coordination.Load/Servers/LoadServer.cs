@@ -46,6 +46,9 @@ internal sealed class LoadServer : IAsyncDisposable
     /// <summary>Whether the server stores znodes.</summary>
     public bool HasZnodes { get; private init; } = true;
 
+    /// <summary>The directory with the log and the snapshots, if this is a single durable server of ours.</summary>
+    public string DataDirectory { get; private init; } = "";
+
     /// <summary>The time from the start of the process until a session was open.</summary>
     public TimeSpan StartedIn { get; private set; }
 
@@ -95,7 +98,8 @@ internal sealed class LoadServer : IAsyncDisposable
         long began = Stopwatch.GetTimestamp();
         var server = new LoadServer(NameOf(kind, parent), endPoint, Run(start, folder))
         {
-            HasZnodes = kind != ServerKind.Bare,
+            HasZnodes = kind is not (ServerKind.Bare or ServerKind.BareDurable),
+            DataDirectory = ServerProgram.DataDirectory(folder.FullName),
         };
         if (!server.WaitForSession(began))
         {
@@ -183,6 +187,7 @@ internal sealed class LoadServer : IAsyncDisposable
         ServerKind.ZooKeeperCluster => "ZooKeeper ×3",
         ServerKind.EtcdCluster => "etcd ×3",
         ServerKind.Bare => "bare server",
+        ServerKind.BareDurable => $"bare server on {data.TrimEnd('/')}",
         _ => $"ZooKeeper on {data.TrimEnd('/')}",
     };
 

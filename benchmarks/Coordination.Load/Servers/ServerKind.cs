@@ -18,6 +18,9 @@ internal enum ServerKind
     /// <summary>The limit of the sockets: <see cref="BareServer"/>.</summary>
     Bare,
 
+    /// <summary>A <see cref="BareServer"/> that syncs all writes to a disk before it answers them.</summary>
+    BareDurable,
+
     /// <summary>A single Apache ZooKeeper, with its data on the file system of temporary files.</summary>
     ZooKeeper,
 

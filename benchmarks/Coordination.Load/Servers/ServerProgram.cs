@@ -22,12 +22,16 @@ internal static class ServerProgram
         ServerKind.OursAot => Quiet(AotBinary(options), OursArguments(port)),
         ServerKind.OursDurableAot => Quiet(AotBinary(options), [.. OursArguments(port), .. DataArguments(folder)]),
         ServerKind.Bare => Bare(options.Plan, port),
+        ServerKind.BareDurable => Bare(options.Plan, port, folder),
         _ => Quiet("java", ZooKeeperArguments(options, port, folder)),
     };
 
     /// <summary>Our server.</summary>
     public static ProcessStartInfo Ours(int port, params IEnumerable<string> more) =>
         Quiet(Sample("Server"), [.. OursArguments(port), .. more]);
+
+    /// <summary>The directory of our durable server inside its folder.</summary>
+    public static string DataDirectory(string folder) => Path.Combine(folder, "replica");
 
     /// <summary>This program.</summary>
     public static ProcessStartInfo Self(params IEnumerable<string> arguments) =>
@@ -49,11 +53,11 @@ internal static class ServerProgram
 
     // The raw generator sends requests on one thread, and another core is left for the server. For sessions it uses
     // every core itself, and events are mostly the server's work.
-    private static ProcessStartInfo Bare(LoadPlan plan, int port)
+    private static ProcessStartInfo Bare(LoadPlan plan, int port, params IEnumerable<string> folder)
     {
         bool isPerCore = plan.Operation is LoadOperation.Sessions or LoadOperation.Events;
         int threads = isPerCore ? Environment.ProcessorCount : 1;
-        return Self("bare", Text(port), Text(threads), Text(plan.DataLength));
+        return Self(["bare", Text(port), Text(threads), Text(plan.DataLength), .. folder]);
     }
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
@@ -66,7 +70,7 @@ internal static class ServerProgram
             : throw new UsageException($"{binary} is not there; make it: {PublishCommand}");
     }
 
-    private static string[] DataArguments(string folder) => ["--data", Path.Combine(folder, "replica")];
+    private static string[] DataArguments(string folder) => ["--data", DataDirectory(folder)];
 
     private static IEnumerable<string> OursArguments(int port) =>
     [

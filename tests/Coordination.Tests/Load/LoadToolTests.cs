@@ -32,13 +32,14 @@ public sealed class LoadToolTests
     }
 
     [Theory]
-    [InlineData("mix")]
-    [InlineData("create")]
-    public async Task A_bare_server_answers_many_requests_at_once_without_an_error(string operation)
+    [InlineData("bare", "mix")]
+    [InlineData("bare", "create")]
+    [InlineData("bare-durable", "mix")]
+    public async Task A_bare_server_answers_many_requests_at_once_without_an_error(string server, string operation)
     {
         SampleRun run = await SampleRun.OfBenchmarkAsync(
             Tool, TestContext.Current.CancellationToken,
-            "run", "--server", "bare", "--operation", operation, "--size", "300", "--warm-up", "0.1", "--seconds", "1");
+            "run", "--server", server, "--operation", operation, "--size", "300", "--warm-up", "0.1", "--seconds", "1");
 
         Assert.Equal((0, ""), (run.ExitCode, run.Errors));
     }
@@ -67,6 +68,19 @@ public sealed class LoadToolTests
         Assert.Equal("", run.Errors);
         Assert.Contains(
             run.Lines, line => line.StartsWith("relay: MiB per second: balancer", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_durable_server_is_compared_with_its_disk()
+    {
+        TestScale.SkipIfQuick();
+        SampleRun run = await SampleRun.OfBenchmarkAsync(
+            Tool, TestContext.Current.CancellationToken,
+            "compare", "--only", "disk-limit", "--rounds", "1", "--seconds", "0.2", "--warm-up", "0.05",
+            "--first-warm-up", "0.2");
+
+        Assert.Equal("", run.Errors);
+        Assert.Equal(4, run.Lines.Count(line => line.Contains(", disk alone ", StringComparison.Ordinal)));
     }
 
     [Theory]

@@ -4,43 +4,51 @@ namespace Coordination.Interop.Tests.Replicas;
 /// Does to a cluster what machines, networks and disks do, one thing after the other, and makes it well again each
 /// time. The one that leads is hit as often as both others.
 /// </summary>
-internal sealed class ClusterHavoc(ReplicaCluster cluster, int seed)
+internal sealed class ClusterHavoc
 {
-    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan Blink = TimeSpan.FromMilliseconds(5);
+    private const int LinesOfStory = 200;
+    private static readonly TimeSpan Blink = TimeSpan.FromMilliseconds(10);
 
-    private readonly Random _random = new(seed);
-    private readonly SortedDictionary<string, Deeds> _done = new(StringComparer.Ordinal);
-    private readonly List<string> _story = [];
+    private readonly ReplicaCluster _cluster;
+    private readonly Random _random;
+    private readonly SurvivedFaults _survived = new();
+    private readonly RecentLines _story = new(LinesOfStory);
 
-    /// <summary>What was done how often, and the longest times without a write and until all served.</summary>
-    public string Report => string.Join('\n', _done.Select(done => $"  {done.Key}: {done.Value}"));
+    // The faults that only some clusters can have come first, so that a short run has each of them.
+    private readonly Queue<string> _due;
 
-    /// <summary>What was done when, for the message of a failure.</summary>
-    public string Story => string.Join('\n', _story);
+    public ClusterHavoc(ReplicaCluster cluster, int seed)
+    {
+        (_cluster, _random) = (cluster, new Random(seed));
+        _due = new Queue<string>(cluster.Network.LosesPackets ? ClusterFaults.OfKernel : []);
+    }
+
+    /// <summary>The faults that the cluster has survived.</summary>
+    public string Report => _survived.ToString();
+
+    /// <summary>What was done lately, for the message of a failure.</summary>
+    public string Story => _story.ToString();
 
     /// <summary>Rages for a while; in the end all replicas serve.</summary>
     public async Task RageAsync(ClusterWork work, TimeSpan time)
     {
-        for (TimeSpan since = Pace.Now; Pace.Now - since < time;)
+        var faults = new ClusterFaults(_cluster, work, _random);
+        for (TimeSpan since = Pace.Now; Pace.Now - since < time || _due.Count > 0;)
         {
-            int victim = _random.Next(ReplicaCluster.Size);
-            int? leader = await cluster.FindLeaderAsync();
-            if (_random.Next(2) == 0)
-                victim = leader ?? victim;
-            (string name, Func<int, Task> deed) = Draw();
+            int? leader = await _cluster.FindLeaderAsync();
+            (string name, Func<int, Task> deed, int victim) = Draw(faults, leader);
             name += victim == leader ? ", leading" : "";
-            _story.Add($"{TimeProvider.System.GetUtcNow():HH:mm:ss.fff} {name}: replica {victim + 1}");
+            _story.Add($"{name}: replica {victim + 1}");
+            _cluster.RequireAllRunning();
 
             TimeSpan begun = Pace.Now;
-            Task doing = deed(victim);
-            TimeSpan pause = await FindPauseAsync(work, doing);
+            TimeSpan pause = await FindPauseAsync(work, deed(victim));
             TimeSpan lasted = Pace.Now - begun;
-            TimeSpan recovery = await cluster.WaitUntilServingAsync();
+            TimeSpan recovery = await _cluster.WaitUntilServingAsync();
             _story.Add($"  {lasted.TotalSeconds:0.00} s, none written for {pause.TotalSeconds:0.00} s, "
                 + $"all serve after {recovery.TotalSeconds:0.00} s");
-            _done[name] = _done.GetValueOrDefault(name).Add(lasted, pause, recovery);
-            await WaitAsync(10);
+            _survived.Add(name, lasted, pause, recovery);
+            await faults.WaitAsync(10);
         }
     }
 
@@ -62,133 +70,20 @@ internal sealed class ClusterHavoc(ReplicaCluster cluster, int seed)
         return longest;
     }
 
-    private int Choices => cluster.Replicas[0].Disk.IsFaulty ? 12 : 8;
-
-    private (string Name, Func<int, Task> Deed) Draw() => _random.Next(Choices) switch
+    private (string Name, Func<int, Task> Deed, int Victim) Draw(ClusterFaults faults, int? leader)
     {
-        0 or 1 => ("killed", KillAsync),
-        2 => ("all killed", _ => KillAllAsync()),
-        3 => ("frozen", FreezeAsync),
-        4 => ("cut off", replica => SeverAsync(cluster.Links.Of(replica))),
-        5 => ("cut one way", replica => SeverAsync([cluster.Links.Between(replica, Other(replica))])),
-        6 => ("ended", EndAsync),
-        7 => ("one frozen, one killed", FreezeAndKillAsync),
-        8 => ("power cut", CutPowerAsync),
-        9 => ("power cut for all", _ => CutAllPowerAsync()),
-        10 => ("full disk", FillDiskAsync),
-        _ => ("failing sync", FailSyncAsync),
-    };
-
-    private static int Other(int replica) => (replica + 1) % ReplicaCluster.Size;
-
-    private async Task KillAsync(int replica)
-    {
-        await cluster.Replicas[replica].KillAsync();
-        await WaitAsync(30);
-        cluster.Start(replica);
-    }
-
-    private async Task KillAllAsync()
-    {
-        foreach (ReplicaProcess replica in cluster.Replicas)
-            await replica.KillAsync();
-        for (int i = 0; i < ReplicaCluster.Size; i++)
-            cluster.Start(i);
-    }
-
-    private async Task FreezeAsync(int replica)
-    {
-        await cluster.Replicas[replica].FreezeAsync();
-        await WaitAsync(80);
-        await cluster.Replicas[replica].ThawAsync();
-    }
-
-    private async Task FreezeAndKillAsync(int replica)
-    {
-        await cluster.Replicas[replica].FreezeAsync();
-        await KillAsync(Other(replica));
-        await cluster.Replicas[replica].ThawAsync();
-    }
-
-    /// <summary>
-    /// Breaks connections, or lets them stand while nothing passes. What was held back arrives late, or is lost with
-    /// its connection. A replica goes round a connection that is refused: it dials the member's own address.
-    /// </summary>
-    private async Task SeverAsync(IEnumerable<CuttableProxy> links)
-    {
-        CuttableProxy[] severed = [.. links];
-        int way = _random.Next(3);
-        foreach (CuttableProxy link in severed)
+        _due.TryDequeue(out string? due);
+        while (true)
         {
-            if (way == 0)
-                link.Cut();
-            else
-                link.Stall();
+            int victim = _random.Next(ReplicaCluster.Size);
+            if (_random.Next(2) == 0)
+                victim = leader ?? victim;
+            (string Name, Func<int, Task> Deed)[] possible =
+                [.. faults.For(victim).Where(fault => due is null || fault.Name == due)];
+            if (possible.Length == 0)
+                continue;
+            (string name, Func<int, Task> deed) = possible[_random.Next(possible.Length)];
+            return (name, deed, victim);
         }
-
-        await WaitAsync(80);
-        foreach (CuttableProxy link in way == 1 ? severed : [])
-            link.Cut();
-        cluster.Links.Heal();
-    }
-
-    private async Task EndAsync(int replica)
-    {
-        Assert.Equal(0, await cluster.Replicas[replica].EndAsync());
-        await cluster.Replicas[replica].KillAsync();
-        cluster.Start(replica);
-    }
-
-    private async Task CutPowerAsync(int replica)
-    {
-        await cluster.Replicas[replica].KillAsync();
-        cluster.Replicas[replica].Disk.LoseUnsynced(_random);
-        await WaitAsync(10);
-        cluster.Start(replica);
-    }
-
-    private async Task CutAllPowerAsync()
-    {
-        foreach (ReplicaProcess replica in cluster.Replicas)
-            await replica.KillAsync();
-        foreach (ReplicaProcess replica in cluster.Replicas)
-            replica.Disk.LoseUnsynced(_random);
-        for (int i = 0; i < ReplicaCluster.Size; i++)
-            cluster.Start(i);
-    }
-
-    private Task FillDiskAsync(int replica) => FailDiskAsync(replica, cluster.Replicas[replica].Disk.SetFull);
-
-    private Task FailSyncAsync(int replica) => FailDiskAsync(replica, cluster.Replicas[replica].Disk.SetFailing);
-
-    /// <summary>A replica whose disk fails ends by itself, and says so by its exit status.</summary>
-    private async Task FailDiskAsync(int replica, Action<bool> set)
-    {
-        ReplicaProcess failing = cluster.Replicas[replica];
-        set(true);
-        Assert.NotEqual(0, await failing.WaitForExitAsync());
-        await failing.KillAsync();
-        failing.Disk.LoseUnsynced(_random);
-        set(false);
-        cluster.Start(replica);
-    }
-
-    private async Task WaitAsync(int mostTicks)
-    {
-        if (_random.Next(mostTicks) is > 0 and int ticks)
-            await Pace.WaitAsync(ticks * Tick);
-    }
-
-    private readonly record struct Deeds(int Times, TimeSpan Lasted, TimeSpan Pause, TimeSpan Recovery)
-    {
-        public Deeds Add(TimeSpan lasted, TimeSpan pause, TimeSpan recovery) => new(
-            Times + 1,
-            Lasted + lasted,
-            pause > Pause ? pause : Pause,
-            recovery > Recovery ? recovery : Recovery);
-
-        public override string ToString() =>
-            $"{Times} times, {Lasted.TotalSeconds:0} s; at worst none written for {Pause.TotalSeconds:0.00} s, "
-            + $"all serve {Recovery.TotalSeconds:0.00} s later";
     }
 }

@@ -11,27 +11,27 @@ namespace Coordination.Interop.Tests.Replicas;
 /// some hold ephemeral znodes, and one hears of every name that another one creates. What they saw is judged at the
 /// end.
 /// </summary>
-internal sealed class ClusterWork
+internal sealed class ClusterWork : IAsyncDisposable
 {
     private const int Writers = 4;
     private const int Registers = 5;
     private const int Contenders = 3;
     private const int Holders = 2;
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(2);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private const int BallastBytes = 512 << 10;
     private static readonly ReadOptions Latest = new() { Consistency = ReadConsistency.Linearizable };
 
     private readonly string _servers;
     private readonly ZPath _root;
+    private readonly TimeSpan _pause;
     private readonly History _history = new(TimeProvider.System);
     private readonly CancellationTokenSource _stop = new();
     private readonly Task[] _running;
     private readonly CreatedNames _names;
     private int _written;
 
-    private ClusterWork(string servers, ZPath root, int seed, CreatedNames names)
+    private ClusterWork(string servers, ZPath root, TimeSpan pause, int seed, CreatedNames names)
     {
-        (_servers, _root, _names) = (servers, root, names);
+        (_servers, _root, _pause, _names) = (servers, root, pause, names);
         _running =
         [
             .. Run(Writers, "writer", WriteAsync, seed),
@@ -43,29 +43,81 @@ internal sealed class ClusterWork
     /// <summary>Writes that were answered.</summary>
     public int Written => Volatile.Read(ref _written);
 
-    public static async Task<ClusterWork> StartAsync(string servers, ZPath root, int seed)
+    /// <param name="servers">All replicas.</param>
+    /// <param name="root">The znode below which the clients work. It is deleted at the end.</param>
+    /// <param name="pause">The time between two requests of a client.</param>
+    /// <param name="seed">Decides what the clients do.</param>
+    public static async Task<ClusterWork> StartAsync(string servers, ZPath root, TimeSpan pause, int seed)
     {
         await using CoordinationClient client = await ConnectAsync(servers);
-        await client.CreateAsync(root);
-        await client.CreateAsync(root / "names");
-        return new ClusterWork(servers, root, seed, await CreatedNames.StartAsync(servers, root / "names"));
+        await InsistAsync(async () => await client.EnsurePathAsync(root / "names"));
+        await InsistAsync(async () => await client.EnsurePathAsync(root / "ballast"));
+        CreatedNames names = await CreatedNames.StartAsync(servers, root / "names", pause);
+        return new ClusterWork(servers, root, pause, seed, names);
     }
 
     public static ValueTask<CoordinationClient> ConnectAsync(string servers) => CoordinationClient.ConnectAsync(
         new TcpTransport(ConnectionString.Parse(servers)),
         new CoordinationClientOptions { SessionTimeout = TimeSpan.FromSeconds(6) });
 
+    /// <summary>Waits until another write is answered.</summary>
+    public Task WaitForWriteAsync()
+    {
+        // The answer to one write of each writer may be on its way already.
+        int wanted = Written + Writers + 1;
+        return Pace.WaitUntilAsync(() => Task.FromResult(Written >= wanted), "No write is answered any more.");
+    }
+
+    /// <summary>Writes large values, which use up the files of the log, until it is told that it is enough.</summary>
+    public async Task WriteBallastAsync(Func<bool> isEnough)
+    {
+        await using CoordinationClient client = await ConnectAsync(_servers);
+        byte[] ballast = new byte[BallastBytes];
+        await Pace.WaitUntilAsync(
+            async () =>
+            {
+                await InsistAsync(async () => await client.SetAsync(_root / "ballast", ballast));
+                return isEnough();
+            },
+            "Large writes go on and on without the expected effect.");
+    }
+
     /// <summary>Ends it, judges it, and returns what was done.</summary>
     public async Task<string> EndAsync()
     {
         await _stop.CancelAsync();
-        await Task.WhenAll(_running).WaitAsync(Patience, TimeProvider.System);
+        await Task.WhenAll(_running).WaitAsync(Pace.Patience, TimeProvider.System);
         int names = await _names.EndAsync();
         var checks = new HistoryChecks(_history);
         checks.Linearizable(Models.Register);
         checks.MutualExclusion();
+        await using CoordinationClient client = await ConnectAsync(_servers);
+        await InsistAsync(async () => await client.DeleteRecursiveAsync(_root));
         return $"{_history.Operations.Count} operations, {_history.Holdings.Count} grants, {names} names";
     }
+
+    /// <summary>Lets the clients give up, also after a failure.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await _names.DisposeAsync();
+    }
+
+    // A busy machine may cost a client its session at any time.
+    private static Task<TimeSpan> InsistAsync(Func<Task> request) => Pace.WaitUntilAsync(
+        async () =>
+        {
+            try
+            {
+                await request();
+                return true;
+            }
+            catch (CoordinationException)
+            {
+                return false;
+            }
+        },
+        "A request fails again and again.");
 
     private IEnumerable<Task> Run(
         int count, string name, Func<ICoordinationClient, Random, int, Task> step, int seed) =>
@@ -97,7 +149,7 @@ internal sealed class ClusterWork
     {
         ZPath path = _root / $"register-{random.Next(Registers)}";
         byte[] value = BitConverter.GetBytes(((long)writer << 32) + random.Next());
-        await Pace.WaitAsync(Pause);
+        await Pace.WaitAsync(_pause);
         switch (random.Next(10))
         {
             case < 4:
@@ -139,7 +191,7 @@ internal sealed class ClusterWork
             bool isProven = session.IsValid && session.Id == client.Session.Id;
             Assert.True(seen is not null || !isProven, string.Create(
                 CultureInfo.InvariantCulture, $"{path} is gone, and its session {session.Id} is proven."));
-            await Pace.WaitAsync(Pause);
+            await Pace.WaitAsync(_pause);
         }
     }
 }

@@ -3,11 +3,8 @@ namespace Coordination.Interop.Tests.Replicas;
 /// <summary>
 /// One client creates names, another one watches: it hears of each once, in their order, unless it is told to look.
 /// </summary>
-internal sealed class CreatedNames
+internal sealed class CreatedNames : IAsyncDisposable
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(2);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
-
     private readonly CoordinationClient _creating;
     private readonly CoordinationClient _watching;
     private readonly ZPath _root;
@@ -25,12 +22,12 @@ internal sealed class CreatedNames
         _reading = ReadAsync();
     }
 
-    public static async Task<CreatedNames> StartAsync(string servers, ZPath root)
+    public static async Task<CreatedNames> StartAsync(string servers, ZPath root, TimeSpan pause)
     {
         CoordinationClient creating = await ClusterWork.ConnectAsync(servers);
         var names = new CreatedNames(creating, await ClusterWork.ConnectAsync(servers), root);
-        await names._armed.Task.WaitAsync(Patience, TimeProvider.System);
-        names._writing = names.WriteAsync();
+        await names._armed.Task.WaitAsync(Pace.Patience, TimeProvider.System);
+        names._writing = names.WriteAsync(pause);
         return names;
     }
 
@@ -38,18 +35,22 @@ internal sealed class CreatedNames
     public async Task<int> EndAsync()
     {
         await _stop.CancelAsync();
-        int acknowledged = await _writing.WaitAsync(Patience, TimeProvider.System);
-        await (await Task.WhenAny(_told.Task, _reading)).WaitAsync(Patience, TimeProvider.System);
+        int acknowledged = await _writing.WaitAsync(Pace.Patience, TimeProvider.System);
+        await (await Task.WhenAny(_told.Task, _reading)).WaitAsync(Pace.Patience, TimeProvider.System);
         await _watching.SyncAsync(_root);
         string[] there = [.. (await _watching.GetChildrenAsync(_root)).Names];
         Assert.Equal(there.Order(), _seen.Order());
         Assert.True(there.Length >= acknowledged, $"{acknowledged} names were created, and {there.Length} are there.");
-        await _creating.DisposeAsync();
-        await _watching.DisposeAsync();
         return acknowledged;
     }
 
-    private async Task<int> WriteAsync()
+    public async ValueTask DisposeAsync()
+    {
+        await _creating.DisposeAsync();
+        await _watching.DisposeAsync();
+    }
+
+    private async Task<int> WriteAsync(TimeSpan pause)
     {
         int acknowledged = 0;
         while (!_stop.IsCancellationRequested)
@@ -58,7 +59,7 @@ internal sealed class CreatedNames
             {
                 await _creating.CreateAsync(_root / "a-", mode: CreateMode.PersistentSequential);
                 acknowledged++;
-                await Pace.WaitAsync(Pause);
+                await Pace.WaitAsync(pause);
             }
             catch (CoordinationException)
             {
@@ -76,7 +77,7 @@ internal sealed class CreatedNames
             }
             catch (CoordinationException)
             {
-                await Pace.WaitAsync(Pause);
+                await Pace.WaitAsync(pause);
             }
         }
     }

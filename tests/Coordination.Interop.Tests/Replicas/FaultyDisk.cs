@@ -5,18 +5,24 @@ namespace Coordination.Interop.Tests.Replicas;
 
 /// <summary>
 /// A replica's directory on a disk that can be full, fail, or lose what was not synced (<c>faulty_disk.c</c>, compiled
-/// here and loaded into the replica's process).
+/// here and loaded into the replica's process), or on a small file system that can really be filled.
 /// </summary>
 internal sealed class FaultyDisk
 {
     private const int SectorBytes = 512;
+    private const int PageBytes = 4096;
+
+    // The log takes up to 192 MiB, and a little more for a moment. Only what is used takes memory.
+    private const string SmallSize = "size=320m";
 
     private readonly string? _library;
     private readonly DirectoryInfo _kept;
+    private readonly string _filler;
 
     private FaultyDisk(DirectoryInfo folder, string? library)
     {
         _library = library;
+        _filler = Path.Combine(folder.FullName, "filler");
         Data = folder.CreateSubdirectory("data");
         _kept = folder.CreateSubdirectory("kept");
     }
@@ -26,13 +32,13 @@ internal sealed class FaultyDisk
     /// <summary>Whether it can do more than a disk does.</summary>
     public bool IsFaulty => _library is not null;
 
-    /// <summary>What the environment of the replica's process needs.</summary>
-    public IReadOnlyDictionary<string, string> Variables => _library is null ? [] : new Dictionary<string, string>
-    {
-        ["LD_PRELOAD"] = _library,
-        ["FAULTY_DISK_ROOT"] = Data.FullName,
-        ["FAULTY_DISK_KEPT"] = _kept.FullName,
-    };
+    /// <summary>Whether it is a file system of its own, which <see cref="Fill"/> can fill.</summary>
+    public bool IsSmall { get; private init; }
+
+    /// <summary>What the environment of the replica's process needs, as <c>NAME=VALUE</c>.</summary>
+    public string[] Variables => _library is null
+        ? []
+        : [$"LD_PRELOAD={_library}", $"FAULTY_DISK_ROOT={Data.FullName}", $"FAULTY_DISK_KEPT={_kept.FullName}"];
 
     /// <summary>Makes as many as are asked for; without a compiler they are plain directories.</summary>
     public static async Task<FaultyDisk[]> CreateAsync(DirectoryInfo folder, int count)
@@ -46,6 +52,38 @@ internal sealed class FaultyDisk
         return [.. Enumerable.Range(1, count).Select(i =>
             new FaultyDisk(folder.CreateSubdirectory($"{i}"), compiled is null ? null : library))];
     }
+
+    /// <summary>
+    /// Mounts a small tmpfs. The caller is root and has a mount namespace of its own, with which the tmpfs ends.
+    /// </summary>
+    public static async Task<FaultyDisk> MountSmallAsync(DirectoryInfo folder)
+    {
+        DirectoryInfo small = folder.CreateSubdirectory("small");
+        Assert.Equal(
+            (0, "", ""),
+            await OtherProgram.RunAsync("mount", ["-t", "tmpfs", "-o", SmallSize, "tmpfs", small.FullName]));
+        return new FaultyDisk(small, library: null) { IsSmall = true };
+    }
+
+    /// <summary>Takes all room that is left on a small disk, as another program would.</summary>
+    public void Fill()
+    {
+        Assert.True(IsSmall, "This would fill the disk of the machine.");
+        using var filler = new FileStream(_filler, FileMode.Append, FileAccess.Write, FileShare.None, bufferSize: 0);
+        byte[] pages = new byte[256 * PageBytes];
+        try
+        {
+            while (true)
+                filler.Write(pages);
+        }
+        catch (IOException)
+        {
+            // The last write has taken what there was.
+        }
+    }
+
+    /// <summary>Gives back the room that <see cref="Fill"/> has taken.</summary>
+    public void MakeRoom() => File.Delete(_filler);
 
     /// <summary>From now on there is no room for anything, or there is some again.</summary>
     public void SetFull(bool isFull) => Set("full", isFull);

@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Coordination.Interop.Tests.Replicas;
 
 /// <summary>Three replicas that are one cluster, each a process of its own.</summary>
@@ -7,81 +5,78 @@ internal sealed class ReplicaCluster : IAsyncDisposable
 {
     public const int Size = 3;
 
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
-
-    private readonly DirectoryInfo _folder;
-    private readonly string[] _addresses;
-
-    private ReplicaCluster(DirectoryInfo folder, string[] addresses, ReplicaProcess[] replicas)
+    /// <param name="folder">A folder for the secret of the cluster.</param>
+    /// <param name="network">The network.</param>
+    /// <param name="disks">The disk of each replica.</param>
+    public ReplicaCluster(DirectoryInfo folder, IReplicaNetwork network, IEnumerable<FaultyDisk> disks)
     {
-        (_folder, _addresses, Replicas) = (folder, addresses, replicas);
-        Links = new ReplicaLinks(addresses);
+        string secret = Path.Combine(folder.FullName, "secret");
+        File.WriteAllText(secret, Guid.NewGuid().ToString());
+        Network = network;
+        Replicas = [.. disks.Select((disk, i) => new ReplicaProcess(i, network, disk, secret))];
     }
 
     public IReadOnlyList<ReplicaProcess> Replicas { get; }
 
-    public ReplicaLinks Links { get; }
+    public IReplicaNetwork Network { get; }
 
     /// <summary>As clients take it: all of them.</summary>
     public string ConnectString => string.Join(',', Replicas.Select(replica => replica.ConnectString));
 
-    /// <summary>Starts one and waits until all serve.</summary>
-    public static async Task<ReplicaCluster> StartAsync()
-    {
-        DirectoryInfo folder = Directory.CreateTempSubdirectory("coordination-replicas-");
-        FaultyDisk[] disks = await FaultyDisk.CreateAsync(folder, Size);
-        int[] ports = FreePorts.Draw(2 * Size);
-        var cluster = new ReplicaCluster(
-            folder,
-            [.. ports[Size..].Select(port => $"{IPAddress.Loopback}:{port}")],
-            [.. disks.Select((disk, i) => new ReplicaProcess(i + 1, ports[i], disk))]);
+    /// <summary>What all of them have logged lately.</summary>
+    public string Errors => string.Join('\n', Replicas.Select((replica, i) => $"Replica {i + 1}:\n{replica.Errors}"));
 
+    /// <summary>Starts all for the first time, and waits until they serve.</summary>
+    public async Task FoundAsync()
+    {
         // All must name the same members when they found the cluster; later each may reach the others by its own ways.
-        string founders = ReplicaLinks.Describe(cluster._addresses);
-        foreach (ReplicaProcess replica in cluster.Replicas)
+        string founders = Describe(Network.AddressOf);
+        foreach (ReplicaProcess replica in Replicas)
             replica.Start(founders);
-        await cluster.WaitUntilServingAsync();
-        foreach (ReplicaProcess replica in cluster.Replicas)
+        await WaitUntilServingAsync();
+        if (PeersOf(0) == founders)
+            return;
+        foreach (ReplicaProcess replica in Replicas)
             await replica.KillAsync();
         for (int i = 0; i < Size; i++)
-            cluster.Start(i);
-        await cluster.WaitUntilServingAsync();
-        return cluster;
+            Start(i);
+        await WaitUntilServingAsync();
     }
 
     /// <summary>Starts a replica that has ended.</summary>
-    public void Start(int replica) => Replicas[replica].Start(Links.PeersOf(replica));
+    public void Start(int replica) => Replicas[replica].Start(PeersOf(replica));
 
     /// <summary>The place of the one that leads; null while there is none.</summary>
     public async Task<int?> FindLeaderAsync()
     {
-        string?[] modes = await Task.WhenAll(Replicas.Select(replica => replica.FindModeAsync()));
-        int leader = Array.IndexOf(modes, "leader");
+        int leader = Array.IndexOf(await FindModesAsync(), "leader");
         return leader < 0 ? null : leader;
     }
 
     /// <summary>Waits until each replica serves clients, and returns how long that took.</summary>
-    public async Task<TimeSpan> WaitUntilServingAsync()
-    {
-        TimeSpan since = Pace.Now;
-        while ((await Task.WhenAll(Replicas.Select(replica => replica.FindModeAsync()))).Contains(null))
+    public Task<TimeSpan> WaitUntilServingAsync() => Pace.WaitUntilAsync(
+        async () =>
         {
-            Assert.True(Pace.Now - since < Patience, $"A replica does not serve. {Errors}");
-            await Pace.WaitAsync(Look);
-        }
+            RequireAllRunning();
+            return !(await FindModesAsync()).Contains(null);
+        },
+        "A replica does not serve.");
 
-        return Pace.Now - since;
-    }
-
-    /// <summary>What all of them have logged.</summary>
-    public string Errors => string.Join('\n', Replicas.Select((replica, i) => $"Replica {i + 1}:\n{replica.Errors}"));
+    /// <summary>Fails if a replica has ended by itself. Call it before a kill, which would hide that.</summary>
+    public void RequireAllRunning() =>
+        Assert.False(Replicas.Any(replica => replica.HasExited), "A replica has ended without a reason.");
 
     public async ValueTask DisposeAsync()
     {
         foreach (ReplicaProcess replica in Replicas)
             await replica.DisposeAsync();
-        await Links.DisposeAsync();
-        _folder.Delete(recursive: true);
     }
+
+    /// <summary>Addresses as the command line has them.</summary>
+    private static string Describe(Func<int, string> addressOf) =>
+        string.Join(',', Enumerable.Range(0, Size).Select(i => $"{i + 1}={addressOf(i)}"));
+
+    private string PeersOf(int replica) => Describe(to => Network.Route(replica, to));
+
+    private Task<string?[]> FindModesAsync() => Task.WhenAll(Replicas.Select(replica => replica.FindModeAsync()));
 }

@@ -8,37 +8,44 @@ using Coordination.Tests.Samples;
 namespace Coordination.Interop.Tests.Replicas;
 
 /// <summary>A replica as a process of its own, <c>samples/Server</c>, which a test kills, freezes and starts.</summary>
-internal sealed class ReplicaProcess(int id, int clientPort, FaultyDisk disk) : IAsyncDisposable
+/// <param name="place">Its place in the cluster, from 0.</param>
+/// <param name="network">The network of the cluster.</param>
+/// <param name="disk">Its disk.</param>
+/// <param name="secret">The file with the secret of the cluster.</param>
+internal sealed class ReplicaProcess(int place, IReplicaNetwork network, FaultyDisk disk, string secret)
+    : IAsyncDisposable
 {
-    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private const int LinesKept = 1_000;
 
-    private readonly StringBuilder _errors = new();
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly RecentLines _errors = new(LinesKept);
+    private readonly IPEndPoint _clients = network.ClientPortOf(place);
     private Process? _process;
 
     /// <summary>As clients take it.</summary>
-    public string ConnectString => $"{IPAddress.Loopback}:{clientPort}";
+    public string ConnectString => $"{_clients}";
 
     public FaultyDisk Disk => disk;
 
-    /// <summary>What it has logged since it was first started.</summary>
-    public string Errors
-    {
-        get
-        {
-            lock (_errors)
-                return _errors.ToString();
-        }
-    }
+    /// <summary>The last lines that it has logged, in this run and in earlier ones.</summary>
+    public string Errors => _errors.ToString();
+
+    /// <summary>Whether it has ended by itself since it was started.</summary>
+    public bool HasExited => _process is { HasExited: true };
 
     public void Start(string peers)
     {
-        _process = SampleRun.Start("Server", disk.Variables,
+        // Without diagnostics, a process that is killed leaves no files in the temporary directory.
+        string[] words = [.. network.EntranceOf(place), "env", "DOTNET_EnableDiagnostics=0", .. disk.Variables];
+        _process = SampleRun.StartBy(words[0], words[1..], "Server",
         [
-            "--id", $"{id}", "--peers", peers, "--client-port", $"{clientPort}", "--data", disk.Data.FullName,
+            "--id", $"{place + 1}", "--peers", peers, "--peer-secret-file", secret, "--data", disk.Data.FullName,
+            "--address", $"{_clients.Address}", "--client-port", $"{_clients.Port}",
             "--max-connections-per-address", "0",
         ]);
-        _process.ErrorDataReceived += Record;
+        _process.StandardInput.Close();
+        _process.ErrorDataReceived += (_, line) => _errors.Add(line.Data ?? "(the process has ended)");
         _process.BeginErrorReadLine();
         _process.BeginOutputReadLine();
     }
@@ -66,7 +73,7 @@ internal sealed class ReplicaProcess(int id, int clientPort, FaultyDisk disk) : 
     public async Task<int> WaitForExitAsync()
     {
         Process process = _process!; // Not null: it was started.
-        using var late = new CancellationTokenSource(Patience, TimeProvider.System);
+        using var late = new CancellationTokenSource(Pace.Patience, TimeProvider.System);
         await process.WaitForExitAsync(late.Token);
         return process.ExitCode;
     }
@@ -83,7 +90,7 @@ internal sealed class ReplicaProcess(int id, int clientPort, FaultyDisk disk) : 
         try
         {
             using var client = new TcpClient();
-            await client.ConnectAsync(IPAddress.Loopback, clientPort, late.Token);
+            await client.ConnectAsync(_clients, late.Token);
             await client.GetStream().WriteAsync("srvr"u8.ToArray(), late.Token);
             using var reader = new StreamReader(client.GetStream(), Encoding.ASCII);
             string[] lines = (await reader.ReadToEndAsync(late.Token)).Split('\n');
@@ -102,11 +109,5 @@ internal sealed class ReplicaProcess(int id, int clientPort, FaultyDisk disk) : 
         string number = _process!.Id.ToString(CultureInfo.InvariantCulture); // Not null: it was started.
         using Process kill = Process.Start("kill", ["-s", signal, number]);
         await kill.WaitForExitAsync();
-    }
-
-    private void Record(object sender, DataReceivedEventArgs line)
-    {
-        lock (_errors)
-            _errors.AppendLine(line.Data);
     }
 }

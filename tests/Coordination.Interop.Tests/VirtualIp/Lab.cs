@@ -7,7 +7,7 @@ namespace Coordination.Interop.Tests.VirtualIp;
 /// <summary>
 /// Three hosts on one link: network namespaces of this machine. Hosts 1 and 2 can own an address. Host 3 is their
 /// neighbour, and the switch between them. Nothing of the machine's own network is changed. All hosts call the
-/// interface <see cref="Interface"/>.
+/// interface <see cref="Interface"/>. A test may ask for other hosts in the place of 1 and 2.
 /// </summary>
 internal sealed class Lab : IAsyncDisposable
 {
@@ -17,22 +17,33 @@ internal sealed class Lab : IAsyncDisposable
     private static readonly string[] Folders = ["/usr/sbin", "/usr/bin", "/sbin", "/bin"];
     private static int _count;
 
-    private readonly string _name = $"lab{Environment.ProcessId}-{Interlocked.Increment(ref _count)}";
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("coordination-lab-");
-
+    private DirectoryInfo? _folder;
     private int _keepalivedCount;
 
-    private Lab() => Link = new LabNetwork(this, Interface, "10.99.0");
+    private Lab(string name, int[] hosts)
+    {
+        (Name, Hosts) = (name, hosts);
+        Link = new LabNetwork(this, Interface, "10.99.0");
+    }
+
+    /// <summary>The name by which another process finds the lab.</summary>
+    public string Name { get; }
+
+    /// <summary>The hosts besides <see cref="Neighbour"/>.</summary>
+    public IReadOnlyList<int> Hosts { get; }
 
     /// <summary>The link, which can be cut.</summary>
     public LabNetwork Link { get; }
 
     /// <summary>Sets the hosts up, or skips the test if that is not possible.</summary>
     /// <param name="programs">The programs of others that the test needs.</param>
-    public static async Task<Lab> CreateAsync(params string[] programs)
+    public static Task<Lab> CreateAsync(params string[] programs) => CreateAsync([1, 2], programs);
+
+    /// <summary>The same with other hosts besides <see cref="Neighbour"/>. Their numbers have one digit.</summary>
+    public static async Task<Lab> CreateAsync(int[] hosts, string[] programs)
     {
         Counterpart.Require(FindWhatIsMissing(["ip", "setpriv", .. programs]));
-        var lab = new Lab();
+        var lab = new Lab($"lab{Environment.ProcessId}-{Interlocked.Increment(ref _count)}", hosts);
         try
         {
             (int exitCode, _, string errors) = await RunAsync("", "ip", "netns", "add", lab.HostOf(Neighbour));
@@ -50,15 +61,18 @@ internal sealed class Lab : IAsyncDisposable
     /// <summary>
     /// The same for a test that takes several seconds. At scale 1, the default, such a test is skipped.
     /// </summary>
-    /// <inheritdoc cref="CreateAsync" />
+    /// <inheritdoc cref="CreateAsync(string[])" />
     public static Task<Lab> CreateForSlowTestAsync(params string[] programs)
     {
         TestScale.SkipIfQuick();
         return CreateAsync(programs);
     }
 
+    /// <summary>A lab that another process has set up, and will dispose.</summary>
+    public static Lab Find(string name, int[] hosts) => new(name, hosts);
+
     /// <summary>The name of a host's namespace.</summary>
-    public string HostOf(int number) => $"{_name}-{number}";
+    public string HostOf(int number) => $"{Name}-{number}";
 
     /// <summary>Whether a host has an address on its interface, or on one above it.</summary>
     public async Task<bool> HasAsync(int host, string address)
@@ -105,6 +119,7 @@ internal sealed class Lab : IAsyncDisposable
     public async Task<LabProcess> StartKeepalivedAsync(int host, string configuration)
     {
         // Its own folder: one that was killed leaves files that say that it runs.
+        _folder ??= Directory.CreateTempSubdirectory("coordination-lab-");
         string folder = _folder.CreateSubdirectory($"keepalived-{++_keepalivedCount}").FullName;
         string file = Path.Combine(folder, "keepalived.conf");
         string text = $"vrrp_instance V {{\n  interface {Interface}\n  state BACKUP\n{configuration}\n}}\n";
@@ -126,9 +141,9 @@ internal sealed class Lab : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         // The interfaces go with their namespaces.
-        foreach (int host in (int[])[1, 2, Neighbour])
+        foreach (int host in Hosts.Append(Neighbour))
             await RunAsync("", "ip", "netns", "delete", HostOf(host));
-        _folder.Delete(recursive: true);
+        _folder?.Delete(recursive: true);
     }
 
     private static string? FindWhatIsMissing(IEnumerable<string> programs)
@@ -153,7 +168,7 @@ internal sealed class Lab : IAsyncDisposable
 
     private async Task SetUpAsync()
     {
-        foreach (int host in (int[])[1, 2])
+        foreach (int host in Hosts)
         {
             await RequireAsync("", "ip", "netns", "add", HostOf(host));
             // By this number host 3 knows of which host the kernel tells it something.

@@ -1,8 +1,8 @@
 namespace Coordination.Interop.Tests.VirtualIp;
 
 /// <summary>
-/// A network between the hosts of the <see cref="Lab"/>: a switch on host 3, to which hosts 1 and 2 are connected. All
-/// three call their interface by the name of the network.
+/// A network between the hosts of the <see cref="Lab"/>: a switch on host 3, to which the others are connected. All
+/// hosts call their interface by the name of the network.
 /// </summary>
 /// <param name="lab">The hosts.</param>
 /// <param name="name">The name.</param>
@@ -19,7 +19,7 @@ internal sealed class LabNetwork(Lab lab, string name, string subnet)
         string address = MacOf(Lab.Neighbour);
         await lab.ConfigureAsync(Lab.Neighbour, $"link add name {name} address {address} type bridge mcast_snooping 0");
         await StartAsync(Lab.Neighbour);
-        foreach (int host in (int[])[1, 2])
+        foreach (int host in lab.Hosts)
         {
             string port = PortOf(host);
             string there = $"name {name} address {MacOf(host)} netns {lab.HostOf(host)}";
@@ -43,6 +43,18 @@ internal sealed class LabNetwork(Lab lab, string name, string subnet)
 
     /// <summary>Ends a split.</summary>
     public Task JoinAsync() => IsolateAsync("off");
+
+    /// <summary>
+    /// Loses every packet of one host to another, and neither notices it: the packets go to an Ethernet address that no
+    /// host has. The other direction stays as it is.
+    /// </summary>
+    public Task LoseAsync(int from, int to) => AddressFramesAsync(from, to, MacOf(0));
+
+    /// <summary>Lets the packets of one host reach another again.</summary>
+    public Task DeliverAsync(int from, int to) => AddressFramesAsync(from, to, MacOf(to));
+
+    private Task AddressFramesAsync(int from, int to, string mac) =>
+        lab.ConfigureAsync(from, $"neighbour replace {AddressOf(to)} lladdr {mac} dev {name} nud permanent");
 
     private Task IsolateAsync(string choice) => lab.ConfigureAsync(
         Lab.Neighbour,

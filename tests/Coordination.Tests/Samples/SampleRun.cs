@@ -26,14 +26,6 @@ internal sealed record SampleRun(int ExitCode, string Output, string Errors)
     public static Process Start(string name, params string[] arguments) =>
         Start(AssemblyOf("samples", name), arguments);
 
-    /// <summary>The same with more in its environment.</summary>
-    public static Process Start(string name, IReadOnlyDictionary<string, string> variables, string[] arguments)
-    {
-        Process process = Launch(Host, [AssemblyOf("samples", name).FullName, .. arguments], variables);
-        process.StandardInput.Close();
-        return process;
-    }
-
     /// <summary>
     /// Starts a sample as a terminal does: it reads what is typed in for as long as it runs, and hears SIGINT, also
     /// where these tests run in the background of a shell.
@@ -71,8 +63,7 @@ internal sealed record SampleRun(int ExitCode, string Output, string Errors)
         return process;
     }
 
-    private static Process Launch(
-        string program, string[] arguments, IReadOnlyDictionary<string, string>? variables = null)
+    private static Process Launch(string program, string[] arguments)
     {
         var start = new ProcessStartInfo(program, arguments)
         {
@@ -81,8 +72,6 @@ internal sealed record SampleRun(int ExitCode, string Output, string Errors)
             RedirectStandardError = true,
         };
         start.Environment["DOTNET_TieredPGO"] = "0"; // They end before it is worth its time.
-        foreach ((string name, string value) in variables ?? new Dictionary<string, string>())
-            start.Environment[name] = value;
         return Process.Start(start) ?? throw new InvalidOperationException($"{program} did not start.");
     }
 

@@ -13,7 +13,7 @@ internal static class MemoryProbe
         double each = (double)(after - before) / World.ZnodeCount;
         Console.WriteLine(
             $"{World.ZnodeCount:N0} znodes of {World.DataLength} bytes, {World.ZnodesPerDirectory:N0} per directory: "
-            + $"{each:F1} bytes of managed heap per znode (bar: 300)");
+            + $"{each:F1} bytes of managed heap per znode (bar: 220)");
         GC.KeepAlive(world);
     }
 

@@ -23,9 +23,9 @@ internal static class ReservedPaths
     /// </summary>
     public static void Plant(TreeState tree)
     {
-        var birth = new ZnodeBirth(PathHash.Root(tree.Settings.PathSeed), ZnodeStore.RootSlot, AclTable.OpenId, Zxid: 0,
-            TimeMs: 0);
-        tree.Store.Plant(new ExtendedZnode("", [], birth) { Children = new ChildTable() });
+        ulong pathHash = PathHash.Root(tree.Settings.PathSeed);
+        var root = new Znode("", [], new ZnodeHeader(pathHash, ZnodeStore.RootSlot, AclTable.OpenId, 0, 0));
+        tree.Store.Plant(root.With(root.Extended with { Children = new ChildTable() }));
         int zookeeper = Link(tree, ZnodeStore.RootSlot, "zookeeper", AclTable.OpenId, hasChildren: true, aversion: 0);
         tree.Quotas.RootSlot = Link(tree, zookeeper, "quota", AclTable.OpenId, hasChildren: false, aversion: 0);
         // Everybody can read it, and only the super user can set it (ZOOKEEPER-2014). ZooKeeper gives its ACL the
@@ -36,11 +36,11 @@ internal static class ReservedPaths
     private static int Link(TreeState tree, int parent, string name, int aclId, bool hasChildren, int aversion)
     {
         ulong pathHash = PathHash.Child(tree.Store[parent].PathHash, name);
-        var birth = new ZnodeBirth(pathHash, parent, aclId, Zxid: 0, TimeMs: 0);
-        return tree.Store.Link(new ExtendedZnode(name, [], birth)
+        var znode = new Znode(name, [], new ZnodeHeader(pathHash, parent, aclId, zxid: 0, timeMs: 0));
+        return tree.Store.Link(znode.With(znode.Extended with
         {
             Aversion = aversion,
             Children = hasChildren ? new ChildTable() : null,
-        });
+        }));
     }
 }

@@ -131,7 +131,8 @@ public sealed class ZnodeTree
         return _applier.Apply(command, changes);
     }
 
-    /// <summary>Reads the current state. It allocates only the answer, and does not copy data or arm watches.</summary>
+    /// <summary>Reads the current state. It allocates only the answer, and does not arm watches.</summary>
+    /// <remarks>Data of more than 448 bytes is never copied. Shorter data may be.</remarks>
     /// <param name="session">The session, to list its ephemeral znodes.</param>
     /// <param name="caller">The identities of the client.</param>
     /// <param name="request">The read. <see cref="WhoAmIRequest"/> is not supported, because it concerns the

@@ -65,10 +65,10 @@ internal sealed class ImportedTree(ulong pathSeed)
         Znode? there = Find(path, out ReadOnlySpan<char> name, out int parentSlot);
         if (parentSlot < 0)
             return;
-        ExtendedZnode parent = ExtendedZnode.From(Store[parentSlot]);
+        Znode parent = Store[parentSlot];
         int counted = creates == -1 ? parent.Creates + 1 : creates;
         if (counted > parent.Creates)
-            Store.Replace(parentSlot, parent with { Creates = counted, Pzxid = stat.Czxid });
+            Store.Replace(parentSlot, parent.With(parent.Extended with { Creates = counted, Pzxid = stat.Czxid }));
         if (there is null)
             _state.Quotas.Created(path, Link(parentSlot, name, content, acl, stat));
     }
@@ -80,34 +80,29 @@ internal sealed class ImportedTree(ulong pathSeed)
             return;
         if (znode is not null)
             DeleteWithAllBelow(name, parentSlot);
-        ExtendedZnode parent = ExtendedZnode.From(Store[parentSlot]);
-        Store.Replace(parentSlot, parent with
+        Znode parent = Store[parentSlot];
+        Store.Replace(parentSlot, parent.With(parent.Extended with
         {
             Pzxid = Math.Max(parent.Pzxid, zxid),
             Children = parent.Children is { Count: > 0 } left ? left : null,
-        });
+        }));
+        Store.Segments.Compact();
     }
 
     public void SetData(string path, in ZnodeContent content, int version, long zxid, long timeMs)
     {
         if (Store.Walk(path, out int slot) is not { } znode)
             return;
-        ExtendedZnode next = ExtendedZnode.From(znode);
-        Znode set = next.WithDataOnly(content.Data) with
-        {
-            HasNoData = content.IsNull,
-            Version = version,
-            Mzxid = zxid,
-            MtimeMs = timeMs,
-        };
+        Znode set = znode.WithData(content.Data, content.IsNull, version, zxid, timeMs);
         Store.Replace(slot, set);
         _state.Quotas.Charge(path, set.DataLength - znode.DataLength, znodes: 0);
+        Store.Segments.Compact();
     }
 
     public void SetAcl(string path, int acl, int version)
     {
         if (Store.Walk(path, out int slot) is { } znode)
-            Store.Replace(slot, ExtendedZnode.From(znode) with { AclId = acl, Aversion = version });
+            Store.Replace(slot, znode.WithAcl(acl, version));
     }
 
     public void CloseSession(long session, long zxid)
@@ -172,28 +167,29 @@ internal sealed class ImportedTree(ulong pathSeed)
     {
         Znode parent = Store[parentSlot];
         if (parent.Children is null)
-            Store.Replace(parentSlot, ExtendedZnode.From(parent) with { Children = new ChildTable() });
+            Store.Replace(parentSlot, parent.With(parent.Extended with { Children = new ChildTable() }));
         return Store.Link(Make(name, content, PathHash.Child(parent.PathHash, name), parentSlot, acl, stat));
     }
 
-    private ExtendedZnode Make(
+    private Znode Make(
         ReadOnlySpan<char> name, in ZnodeContent content, ulong hash, int parentSlot, int acl, in PersistedStat stat)
     {
         (ZnodeKind kind, long owner) = OwnerCodes.Read(stat.Owner);
         if (kind == ZnodeKind.Ephemeral)
             _sessions.Own(owner);
-        var birth = new ZnodeBirth(hash, parentSlot, acl, stat.Czxid, stat.CtimeMs);
-        return new ExtendedZnode(name, content.Data, birth)
+        var header = new ZnodeHeader(hash, parentSlot, acl, stat.Czxid, stat.CtimeMs)
         {
-            HasNoData = content.IsNull,
             Mzxid = stat.Mzxid,
             MtimeMs = stat.MtimeMs,
             Version = stat.Version,
+        };
+        return new Znode(name, content.Data, header, content.IsNull, Store.Segments).With(new ZnodeExtension
+        {
             Pzxid = stat.Pzxid,
             Creates = stat.Creates,
             Aversion = stat.Aversion,
             Kind = kind,
             Owner = owner,
-        };
+        });
     }
 }

@@ -23,8 +23,7 @@ internal static class AclUpdate
         if (!Versions.Matches(znode.Aversion, request.AclVersion))
             return ErrorCode.BadVersion;
 
-        Znode next =
-            ExtendedZnode.From(znode) with { AclId = tree.Acls.Intern(acl), Aversion = Versions.Next(znode.Aversion) };
+        Znode next = znode.WithAcl(tree.Acls.Intern(acl), Versions.Next(znode.Aversion));
         tree.Store.Replace(slot, next);
         answer = new SetAclResponse(next.Stat);
         return ErrorCode.Ok;

@@ -33,6 +33,7 @@ internal sealed class CommandApplier(TreeState tree)
 
         ErrorCode code = Execute(command, new WriteContext(command, changes), out Response? body);
         tree.Acls.Sweep();
+        tree.Store.Segments.Compact();
         var answer = new Answer<Response>(command.Zxid, code, body);
         if (session is not null)
             tree.Sessions.Keep(session, new KeptAnswer(command.Xid, answer));

@@ -46,8 +46,9 @@ internal static class Creation
         if (!tree.Quotas.Admits(context.Zxid, path, request.Data.Length, znodes: 1))
             return ErrorCode.QuotaExceeded;
 
-        var birth = new ZnodeBirth(pathHash, parentSlot, tree.Acls.Intern(acl), context.Zxid.Value, context.TimeMs);
-        Znode znode = Make(request, name, birth, context.Session);
+        var header = new ZnodeHeader(pathHash, parentSlot, tree.Acls.Intern(acl), context.Zxid.Value, context.TimeMs);
+        var znode = new Znode(name, request.Data.Span, header, NoData.Is(request.Data), tree.Store.Segments);
+        znode = WithMode(znode, request, context.Session);
         tree.Store.CountCreation(parentSlot, context.Zxid.Value);
         tree.Quotas.Created(path, tree.Store.Link(znode));
 
@@ -70,18 +71,14 @@ internal static class Creation
             : request.TimeToLiveMs == 0;
     }
 
-    private static Znode Make(in CreateRequest request, ReadOnlySpan<char> name, in ZnodeBirth birth, SessionId session)
+    private static Znode WithMode(Znode znode, in CreateRequest request, SessionId session) => request.Mode switch
     {
-        NamedData content = NamedData.Of(name, request.Data.Span, hasNoData: NoData.Is(request.Data));
-        return request.Mode switch
-        {
-            CreateMode.Ephemeral or CreateMode.EphemeralSequential =>
-                new ExtendedZnode(content, birth) { Kind = ZnodeKind.Ephemeral, Owner = session.Value },
-            CreateMode.Container =>
-                new ExtendedZnode(content, birth) { Kind = ZnodeKind.Container },
-            CreateMode.PersistentWithTtl or CreateMode.PersistentSequentialWithTtl =>
-                new ExtendedZnode(content, birth) { Kind = ZnodeKind.Ttl, Owner = request.TimeToLiveMs },
-            _ => new Znode(content, birth),
-        };
-    }
+        CreateMode.Ephemeral or CreateMode.EphemeralSequential =>
+            znode.With(new() { Pzxid = znode.Czxid, Kind = ZnodeKind.Ephemeral, Owner = session.Value }),
+        CreateMode.Container =>
+            znode.With(new() { Pzxid = znode.Czxid, Kind = ZnodeKind.Container }),
+        CreateMode.PersistentWithTtl or CreateMode.PersistentSequentialWithTtl =>
+            znode.With(new() { Pzxid = znode.Czxid, Kind = ZnodeKind.Ttl, Owner = request.TimeToLiveMs }),
+        _ => znode,
+    };
 }

@@ -1,3 +1,4 @@
+using Coordination.Internal;
 using Coordination.Requests;
 using Coordination.Tree.Quotas;
 using Coordination.Tree.Znodes;
@@ -23,8 +24,9 @@ internal static class DataUpdate
         if (!Versions.Matches(znode.Version, request.Version))
             return ErrorCode.BadVersion;
 
+        int version = Versions.Next(znode.Version);
         Znode next =
-            znode.WithData(request.Data, Versions.Next(znode.Version), context.Zxid.Value, context.TimeMs);
+            znode.WithData(request.Data.Span, NoData.Is(request.Data), version, context.Zxid.Value, context.TimeMs);
         tree.Store.Replace(slot, next);
         tree.Quotas.Charge(request.Path.Value, growth, znodes: 0);
         context.Report(

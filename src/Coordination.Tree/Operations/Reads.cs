@@ -19,8 +19,8 @@ internal static class Reads
     public static ErrorCode Exists(
         TreeState tree, Identities caller, in ExistsRequest request, out ExistsResponse? answer)
     {
-        ErrorCode code = Find(tree, caller, request.Path, Permissions.Read, out Znode? znode);
-        answer = znode is null ? null : new ExistsResponse(znode.Stat);
+        ErrorCode code = Find(tree, caller, request.Path, Permissions.Read, out Znode znode);
+        answer = znode.IsNone ? null : new ExistsResponse(znode.Stat);
         return code;
     }
 
@@ -28,8 +28,8 @@ internal static class Reads
     public static ErrorCode GetData(
         TreeState tree, Identities caller, in GetDataRequest request, out GetDataResponse? answer)
     {
-        ErrorCode code = Find(tree, caller, request.Path, Permissions.Read, out Znode? znode);
-        answer = znode is null ? null : new GetDataResponse(znode.Data, znode.Stat);
+        ErrorCode code = Find(tree, caller, request.Path, Permissions.Read, out Znode znode);
+        answer = znode.IsNone ? null : new GetDataResponse(tree.Store.DataOf(znode), znode.Stat);
         return code;
     }
 
@@ -39,14 +39,14 @@ internal static class Reads
     /// <param name="tree">The tree.</param>
     /// <param name="caller">The identities of the client.</param>
     /// <param name="path">Text that begins with a slash. It need not be a valid path.</param>
-    /// <param name="data">The data.</param>
+    /// <param name="data">The data. It is valid only until the next command.</param>
     /// <param name="stat">The metadata.</param>
     public static bool TryGetData(
         TreeState tree, Identities caller, ReadOnlySpan<char> path, out ReadOnlyMemory<byte> data, out Stat stat)
     {
         if (tree.Store.Find(path, out _) is { } znode && tree.Acls.Allows(znode.AclId, Permissions.Read, caller))
         {
-            data = znode.Data;
+            data = znode.LentData;
             stat = znode.Stat;
             return true;
         }
@@ -60,8 +60,8 @@ internal static class Reads
         TreeState tree, Identities caller, in GetChildrenRequest request, out GetChildrenResponse? answer)
     {
         answer = null;
-        ErrorCode code = Find(tree, caller, request.Path, Permissions.Read, out Znode? znode);
-        if (znode is null)
+        ErrorCode code = Find(tree, caller, request.Path, Permissions.Read, out Znode znode);
+        if (znode.IsNone)
             return code;
         if (request.MostAnswerBytes > 0 && ResponseSize.OfRead(znode, isList: true) > request.MostAnswerBytes)
             return ErrorCode.MarshallingError;
@@ -75,8 +75,8 @@ internal static class Reads
         TreeState tree, Identities caller, in GetAclRequest request, out GetAclResponse? answer)
     {
         answer = null;
-        ErrorCode code = Find(tree, caller, request.Path, Permissions.Read | Permissions.Admin, out Znode? znode);
-        if (znode is null)
+        ErrorCode code = Find(tree, caller, request.Path, Permissions.Read | Permissions.Admin, out Znode znode);
+        if (znode.IsNone)
             return code;
 
         IReadOnlyList<Acl> acl = tree.Acls[znode.AclId];
@@ -89,9 +89,9 @@ internal static class Reads
         TreeState tree, Identities caller, in GetAllChildrenNumberRequest request,
         out GetAllChildrenNumberResponse? answer)
     {
-        ErrorCode code = Find(tree, caller, request.Path, Permissions.Read, out Znode? znode);
+        ErrorCode code = Find(tree, caller, request.Path, Permissions.Read, out Znode znode);
         int own = PlantedBugs.IsOn(PlantedBugs.CountsItself) ? 1 : 0;
-        answer = znode is null ? null : new GetAllChildrenNumberResponse(tree.Store.CountBelow(znode) + own);
+        answer = znode.IsNone ? null : new GetAllChildrenNumberResponse(tree.Store.CountBelow(znode) + own);
         return code;
     }
 
@@ -147,8 +147,8 @@ internal static class Reads
                 GetDataRequest get => (get.Path, false),
                 _ => (ZPath.Root, false), // This read fails, and its answer is short.
             };
-            Find(tree, caller, path, Permissions.Read, out Znode? znode);
-            bytes += znode is null ? 0 : ResponseSize.OfRead(znode, isList);
+            Find(tree, caller, path, Permissions.Read, out Znode znode);
+            bytes += znode.IsNone ? 0 : ResponseSize.OfRead(znode, isList);
         }
 
         return bytes;
@@ -173,16 +173,16 @@ internal static class Reads
         }
     }
 
-    // The znode is null if the code is not Ok.
-    private static ErrorCode Find(TreeState tree, Identities caller, ZPath path, Permissions wanted, out Znode? znode)
+    // There is no znode if the code is not Ok.
+    private static ErrorCode Find(TreeState tree, Identities caller, ZPath path, Permissions wanted, out Znode znode)
     {
-        znode = tree.Store.Find(path, out _);
-        if (znode is null)
+        znode = default;
+        if (tree.Store.Find(path, out _) is not { } found)
             return ErrorCode.NoNode;
-        if (tree.Acls.Allows(znode.AclId, wanted, caller))
-            return ErrorCode.Ok;
+        if (!tree.Acls.Allows(found.AclId, wanted, caller))
+            return ErrorCode.NoAuth;
 
-        znode = null;
-        return ErrorCode.NoAuth;
+        znode = found;
+        return ErrorCode.Ok;
     }
 }

@@ -51,7 +51,7 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     /// </summary>
     public bool Admits(Zxid zxid, ReadOnlySpan<char> path, long bytes, int znodes)
     {
-        if (HasNone || !TryFindQuota(path, out int prefixLength, out Znode? quota))
+        if (HasNone || !TryFindQuota(path, out int prefixLength, out Znode quota))
             return true;
         if (!TryRead(quota, LimitsName, out QuotaFigures? limits, out _)
             || !TryRead(quota, StatsName, out QuotaFigures? used, out _))
@@ -66,7 +66,7 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     /// Whether a hard limit would refuse a write that adds this number of bytes and znodes. Asking leaves no warning.
     /// </summary>
     public bool WouldRefuse(ReadOnlySpan<char> path, long bytes, int znodes) =>
-        MayRefuse && TryFindQuota(path, out _, out Znode? quota)
+        MayRefuse && TryFindQuota(path, out _, out Znode quota)
         && TryRead(quota, LimitsName, out QuotaFigures? limits, out _)
         && TryRead(quota, StatsName, out QuotaFigures? used, out _)
         && (IsPast(znodes, used.Count, limits.HardCount) || IsPast(bytes, used.Bytes, limits.HardBytes));
@@ -81,7 +81,7 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     /// <summary>Counts a write. This changes the data of the usage, but not its stat.</summary>
     public void Charge(ReadOnlySpan<char> path, long bytes, int znodes)
     {
-        if (HasNone || !TryFindQuota(path, out _, out Znode? quota)
+        if (HasNone || !TryFindQuota(path, out _, out Znode quota)
             || !TryRead(quota, StatsName, out QuotaFigures? used, out int slot))
             return;
 
@@ -114,7 +114,7 @@ internal sealed class QuotaKeeper(ZnodeStore store)
             foreach (string name in store.NamesOfChildren(next.Mirror))
             {
                 // Not null: its name is in the list of children.
-                Znode child = store.FindChild(next.Mirror, name, out int slot)!;
+                Znode child = store.FindChild(next.Mirror, name, out int slot)!.Value;
                 if (name == StatsName && hasQuota)
                     Recount(next.Owner, slot);
                 else
@@ -132,25 +132,25 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     }
 
     // Finds the deepest quota that applies to a path. The root has no quota.
-    private bool TryFindQuota(ReadOnlySpan<char> path, out int prefixLength, [NotNullWhen(true)] out Znode? quota)
+    private bool TryFindQuota(ReadOnlySpan<char> path, out int prefixLength, out Znode quota)
     {
         prefixLength = 0;
-        quota = null;
-        Znode? mirror = store[RootSlot];
+        quota = default;
+        Znode mirror = store[RootSlot];
         int end = 0;
         while (end < path.Length)
         {
             int start = end + 1;
             int length = path[start..].IndexOf('/');
             end = length < 0 ? path.Length : start + length;
-            mirror = store.FindChild(mirror, path[start..end], out _);
-            if (mirror is null)
+            if (store.FindChild(mirror, path[start..end], out _) is not { } child)
                 break;
+            mirror = child;
             if (store.FindChild(mirror, LimitsName, out _) is not null)
                 (prefixLength, quota) = (end, mirror);
         }
 
-        return quota is not null;
+        return !quota.IsNone;
     }
 
     private bool TryRead(Znode quota, string name, [NotNullWhen(true)] out QuotaFigures? figures, out int slot)

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Coordination.Tree.Znodes;
 
 namespace Coordination.Tree.Snapshots;
@@ -23,14 +22,13 @@ internal sealed class ImageWalk
     public ImageWalk(TreeImage image)
     {
         _image = image;
-        // Not null: lists contain only used slots.
-        _byName = (left, right) => Znode.CompareNames(this[left]!, this[right]!);
+        _byName = (left, right) => Znode.CompareNames(this[left], this[right]);
         _firstChild = new int[image.SlotCount];
         _nextSibling = new int[image.SlotCount];
         _firstChild.AsSpan().Fill(None);
         for (int slot = 1; slot < image.SlotCount; slot++)
         {
-            if (this[slot] is not { } znode)
+            if (this[slot] is not { IsNone: false } znode)
                 continue;
             _nextSibling[slot] = _firstChild[znode.ParentSlot];
             _firstChild[znode.ParentSlot] = slot;
@@ -39,18 +37,18 @@ internal sealed class ImageWalk
         _waiting.Push(new Stack<int>([ZnodeStore.RootSlot]));
     }
 
-    private Znode? this[int slot] => ZnodeSlots.Look(_image.Pages, slot);
+    private Znode this[int slot] => ZnodeSlots.Look(_image.Pages, slot);
 
-    public bool TryNext([NotNullWhen(true)] out Znode? znode, out int depth)
+    public bool TryNext(out Znode znode, out int depth)
     {
-        znode = null;
+        znode = default;
         depth = 0;
         while (_waiting.TryPeek(out Stack<int>? siblings))
         {
             if (siblings.TryPop(out int slot))
             {
                 depth = _waiting.Count - 1;
-                znode = this[slot]!; // Not null: lists contain only used slots.
+                znode = this[slot];
                 if (_firstChild[slot] != None)
                     _waiting.Push(ChildrenOf(slot));
                 return true;

@@ -56,7 +56,7 @@ public sealed class SnapshotWriter
     {
         if (_sessionsWritten < _image.Sessions.Length)
             SessionCodec.Write(_records, _image.Sessions[_sessionsWritten++]);
-        else if (_walk.TryNext(out Znode? znode, out int depth))
+        else if (_walk.TryNext(out Znode znode, out int depth))
             WriteZnode(znode, depth);
         else if (!_isEnded)
             WriteFooter();
@@ -82,7 +82,7 @@ public sealed class SnapshotWriter
 
     private void WriteZnode(Znode znode, int depth)
     {
-        // This depends on the state of the znode, not on the type of its record, so that all replicas write the same.
+        // This depends on the state of the znode, not on its extension, so that all replicas write the same.
         bool isPlain = znode.Kind == ZnodeKind.Persistent && znode.Creates == 0 && znode.Aversion == 0
             && znode.Pzxid == znode.Czxid;
         _records.Byte(SnapshotFormat.ZnodeRecord);

@@ -43,7 +43,7 @@ public sealed class TreeImage
 
     internal int SlotCount { get; }
 
-    internal Znode?[][] Pages { get; }
+    internal Znode[][] Pages { get; }
 
     /// <summary>The ACLs by the numbers in znodes.</summary>
     internal IReadOnlyList<Acl>[] Acls { get; }

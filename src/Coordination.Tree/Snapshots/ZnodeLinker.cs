@@ -20,18 +20,19 @@ internal sealed class ZnodeLinker(TreeState state)
             ref readonly ReadZnode read = ref all[i];
             if (read.NewAcl is { } acl)
                 _aclIds.Add(state.Acls.Intern(acl));
-            Znode znode = read.ToZnode(_aclIds[read.AclNumber]);
+            Znode znode = read.Znode;
+            znode.AssignAcl(_aclIds[read.AclNumber]);
             if (store.Count == 0)
             {
                 store.Plant(znode);
                 continue;
             }
 
-            Znode parent = store[read.ParentSlot];
+            Znode parent = store[znode.ParentSlot];
             if (parent.Children is null)
             {
                 var children = new ChildTable(CountSiblings(all[i..]));
-                store.Replace(read.ParentSlot, ExtendedZnode.From(parent) with { Children = children });
+                store.Replace(znode.ParentSlot, parent.With(parent.Extended with { Children = children }));
             }
 
             if (!store.TryLink(znode))
@@ -46,7 +47,7 @@ internal sealed class ZnodeLinker(TreeState state)
     private static int CountSiblings(ReadOnlySpan<ReadZnode> znodes)
     {
         int count = 1;
-        while (count < znodes.Length && znodes[count].ParentSlot == znodes[0].ParentSlot)
+        while (count < znodes.Length && znodes[count].Znode.ParentSlot == znodes[0].Znode.ParentSlot)
             count++;
         return count;
     }

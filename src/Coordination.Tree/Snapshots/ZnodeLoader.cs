@@ -8,7 +8,7 @@ namespace Coordination.Tree.Snapshots;
 /// <param name="beside">See <see cref="SnapshotReader"/>.</param>
 internal sealed class ZnodeLoader(TreeState state, Func<Func<string?>, Func<string?>>? beside)
 {
-    private readonly ZnodeReader _reader = new(state.Settings.PathSeed);
+    private readonly ZnodeReader _reader = new(state.Settings.PathSeed, state.Store.Segments);
     private readonly ZnodeLinker _linker = new(state);
     private List<ReadZnode> _read = [];
     private List<ReadZnode> _linked = [];

@@ -8,7 +8,9 @@ namespace Coordination.Tree.Snapshots;
 /// level higher, and a new tree assigns slots in the order of the snapshot.
 /// </summary>
 /// <param name="pathSeed">The <see cref="TreeSettings.PathSeed"/>.</param>
-internal sealed class ZnodeReader(ulong pathSeed)
+/// <param name="segments">The memory for the records. The thread that links znodes does not use it: no record dies
+/// while a tree is loaded.</param>
+internal sealed class ZnodeReader(ulong pathSeed, RecordSegments segments)
 {
     // The last znode read and its ancestors, by depth. Only the first _levels elements are valid.
     private (int Slot, ulong PathHash)[] _line = new (int Slot, ulong PathHash)[16];
@@ -36,8 +38,7 @@ internal sealed class ZnodeReader(ulong pathSeed)
         int version = record.Int32("a version");
         int acl = record.Count(_acls, "the number of an ACL");
         IReadOnlyList<Acl>? newAcl = acl == _acls ? ReadAcl(ref record) : null;
-        ReadZnode.Extension? more =
-            record.Flag("whether a znode is more than plain") ? ReadExtension(ref record) : null;
+        ZnodeExtension? more = record.Flag("whether a znode is more than plain") ? ReadExtension(ref record) : null;
         if (hasNoData && !data.IsEmpty)
             record.Fail("a znode without data has some");
         if (record.IsBad)
@@ -52,11 +53,14 @@ internal sealed class ZnodeReader(ulong pathSeed)
         (int parentSlot, ulong pathHash) = depth == 0
             ? (ZnodeStore.RootSlot, PathHash.Root(pathSeed))
             : (_line[depth - 1].Slot, PathHash.Child(_line[depth - 1].PathHash, name));
-        NamedData content = nameLength == text.Length
-            ? NamedData.OfAscii(text, data, hasNoData)
-            : NamedData.Of(name, data, hasNoData);
-        into.Add(new ReadZnode(
-            content, pathHash, parentSlot, acl, newAcl, czxid, mzxid, ctimeMs, mtimeMs, version, more));
+        var header = new ZnodeHeader(pathHash, parentSlot, aclId: 0, czxid, ctimeMs)
+        {
+            Mzxid = mzxid,
+            MtimeMs = mtimeMs,
+            Version = version,
+        };
+        var znode = new Znode(name, data, header, hasNoData, segments);
+        into.Add(new ReadZnode(more is null ? znode : znode.With(more), acl, newAcl));
         if (newAcl is not null)
             _acls++;
         if (depth == _line.Length)
@@ -66,7 +70,7 @@ internal sealed class ZnodeReader(ulong pathSeed)
         Count++;
     }
 
-    private static ReadZnode.Extension ReadExtension(ref RecordReader record)
+    private static ZnodeExtension ReadExtension(ref RecordReader record)
     {
         long pzxid = record.Int64();
         int creates = record.Int32("a number of creates");
@@ -74,7 +78,14 @@ internal sealed class ZnodeReader(ulong pathSeed)
         byte kind = record.Byte();
         if (kind > (byte)ZnodeKind.Ttl)
             record.Fail("a znode is of an unknown kind");
-        return new ReadZnode.Extension(pzxid, creates, aversion, (ZnodeKind)kind, record.Int64());
+        return new ZnodeExtension
+        {
+            Pzxid = pzxid,
+            Creates = creates,
+            Aversion = aversion,
+            Kind = (ZnodeKind)kind,
+            Owner = record.Int64(),
+        };
     }
 
     private static IReadOnlyList<Acl> ReadAcl(ref RecordReader record)

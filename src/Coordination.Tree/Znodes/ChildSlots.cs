@@ -15,9 +15,20 @@ internal struct ChildSlots
     // 0 and is never a child, so 0 marks a free entry.
     private ulong[] _entries;
 
+    // The length of the array. With it a search need not wait for the beginning of the array before it asks the memory
+    // for its entry.
+    private int _capacity;
+
+    private readonly bool _isPart;
+
     /// <param name="children">The number of children that fit before the table grows.</param>
-    public ChildSlots(int children) =>
-        _entries = new ulong[Math.Max(SmallestCapacity, (int)(children * 5L / 4) + 1)];
+    /// <param name="isPart">Whether it is one of the parts of a large table.</param>
+    public ChildSlots(int children, bool isPart = false)
+    {
+        _isPart = isPart;
+        _capacity = Math.Max(SmallestCapacity, (int)(children * 5L / 4) + 1);
+        _entries = LastingArrays.Allocate<ulong>(_capacity, _isPart);
+    }
 
     public int Count { get; private set; }
 
@@ -31,7 +42,7 @@ internal struct ChildSlots
     {
         ulong[] entries = _entries;
         uint tag = (uint)(pathHash >> 32);
-        for (int i = Home(tag, entries.Length); ; i = Next(i, entries.Length))
+        for (int i = Home(tag, _capacity); ; i = Next(i, _capacity))
         {
             ulong entry = entries[i];
             if (entry == 0)
@@ -39,9 +50,12 @@ internal struct ChildSlots
             if ((uint)(entry >> 32) != tag)
                 continue;
 
-            child = slots[(int)(uint)entry];
-            if (child.PathHash == pathHash && child.IsNamed(name))
-                return (int)(uint)entry;
+            Znode candidate = slots[(int)(uint)entry];
+            if (candidate.PathHash != pathHash || !candidate.IsNamed(name))
+                continue;
+
+            child = candidate;
+            return (int)(uint)entry;
         }
 
         child = null;
@@ -133,14 +147,14 @@ internal struct ChildSlots
 
     private void Resize(int capacity)
     {
-        var entries = new ulong[capacity];
+        ulong[] entries = LastingArrays.Allocate<ulong>(capacity, _isPart);
         foreach (ulong entry in _entries)
         {
             if (entry != 0)
                 Insert(entries, entry);
         }
 
-        _entries = entries;
+        (_entries, _capacity) = (entries, capacity);
     }
 
     private static void Insert(ulong[] entries, ulong entry)

@@ -129,7 +129,7 @@ internal sealed class ChildTable
         int each = children / Parts * 9 / 8;
         var parts = new ChildSlots[Parts];
         foreach (ref ChildSlots part in parts.AsSpan())
-            part = new ChildSlots(each);
+            part = new ChildSlots(each, isPart: true);
         return parts;
     }
 }

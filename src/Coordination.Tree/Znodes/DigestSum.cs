@@ -51,16 +51,16 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
     /// <summary>Replaces the record of a znode. The new one is already in the slot.</summary>
     public void Replace(int slot, Znode before, Znode after)
     {
-        if (ZnodeDigest.HasOtherData(before, after))
+        if (!before.HasRecordOf(after))
             ReplaceData(slot, before, after);
         _sum += _digest.DifferenceBesidesData(before, after);
     }
 
-    /// <summary>Changes the counters of children in the record of a znode.</summary>
-    public void CountChildren(ExtendedZnode znode, int created, long zxid)
+    /// <summary>Changes the counters of children in the extension of a znode.</summary>
+    public void CountChildren(Znode znode, int created, long zxid)
     {
         _sum -= ZnodeDigest.ChildrenOf(znode);
-        znode.CountChildren(created, zxid);
+        znode.Extended.CountChildren(created, zxid);
         _sum += ZnodeDigest.ChildrenOf(znode);
     }
 

@@ -7,133 +7,222 @@ namespace Coordination.Tree.Znodes;
 
 /// <summary>
 /// The state of a znode between two changes. Each change puts a new record into its slot, so a snapshot keeps the old
-/// ones. Only the counters of children may change in a record: see <see cref="ExtendedZnode"/>.
+/// ones. Only the counters of children may change in place: see <see cref="ZnodeExtension"/>.
 /// </summary>
 /// <remarks>
-/// <para>This type is for persistent znodes that have never had a child, and whose ACL was never replaced. All others
-/// are of the type <see cref="ExtendedZnode"/>.</para>
-/// <para>It has 80 bytes and one array. The array contains the name and the data. This saves an object for each znode,
-/// and a search and a read need the same memory anyway. Nearly all names are ASCII, with one byte for each character.
-/// Other names have two.</para>
+/// <para>This value refers to a record: a <see cref="ZnodeHeader"/>, the name and the data, one after the other. Nearly
+/// all names are ASCII, with one byte for each character. Other names have two.</para>
+/// <para>A record has an array of its own, or shares one with others (<see cref="RecordSegments"/>). A shared array may
+/// be reused after any command. So only slots, images and the <see cref="PathCache"/> may keep this value.</para>
 /// </remarks>
-internal record class Znode
+internal readonly struct Znode
 {
-    private const int NoDataBit = NamedData.NoDataBit;
+    // The array with the record, or the extension that refers to it. With one reference a slot has 16 bytes, not 24.
+    private readonly object? _holder;
+    private readonly int _offset;
 
-    private readonly int _name; // See NamedData.Name.
-
-    public Znode(ReadOnlySpan<char> name, ReadOnlySpan<byte> data, in ZnodeBirth birth)
-        : this(NamedData.Of(name, data), birth)
+    /// <summary>Writes a record.</summary>
+    /// <param name="name">The name.</param>
+    /// <param name="data">The data.</param>
+    /// <param name="header">The header, without the lengths.</param>
+    /// <param name="hasNoData">Whether the data is null.</param>
+    /// <param name="segments">The arrays to write it to; null for one of its own.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public Znode(
+        ReadOnlySpan<char> name, ReadOnlySpan<byte> data, in ZnodeHeader header, bool hasNoData = false,
+        RecordSegments? segments = null)
     {
+        bool isAscii = Ascii.IsValid(name);
+        int nameBytes = isAscii ? name.Length : name.Length * sizeof(char);
+        int length = ZnodeHeader.Bytes + nameBytes + data.Length;
+        this = new Znode(segments?.Reserve(length) ?? RecordPlace.Own(length));
+        Header = header with
+        {
+            StoredNameLength = isAscii ? nameBytes : ~nameBytes,
+            StoredDataLength = hasNoData ? ZnodeHeader.NoData : data.Length,
+        };
+        Span<byte> content = Bytes.AsSpan(_offset + ZnodeHeader.Bytes);
+        if (isAscii)
+            Ascii.FromUtf16(name, content, out _);
+        else
+            MemoryMarshal.AsBytes(name).CopyTo(content);
+        data.CopyTo(content[nameBytes..]);
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Znode(in NamedData content, in ZnodeBirth birth)
-    {
-        (Content, _name) = (content.Bytes, content.Name);
-        PathHash = birth.PathHash;
-        ParentSlot = birth.ParentSlot;
-        AclId = birth.AclId;
-        Czxid = Mzxid = birth.Zxid;
-        CtimeMs = MtimeMs = birth.TimeMs;
-    }
+    /// <summary>Refers to the record at a place, without an extension.</summary>
+    public Znode(RecordPlace place) => (_holder, _offset, Segment) = (place.Bytes, place.Offset, place.Segment);
 
-    /// <summary>The name and the data. This array never changes.</summary>
-    public byte[] Content { get; private init; }
+    private Znode(ZnodeExtension extension, int offset, int segment) =>
+        (_holder, _offset, Segment) = (extension, offset, segment);
 
-    public ulong PathHash { get; }
+    /// <summary>Whether this is the default value, which a free slot has. It has no record.</summary>
+    public bool IsNone => _holder is null;
 
-    public long Czxid { get; }
+    /// <inheritdoc cref="RecordPlace.Segment" />
+    public int Segment { get; }
 
-    public long Mzxid { get; init; }
+    /// <summary>The rare fields; null if the znode never needed them.</summary>
+    public ZnodeExtension? Extension => _holder as ZnodeExtension;
 
-    public long CtimeMs { get; }
+    /// <summary>The rare fields of any znode. Pass a changed copy to <see cref="With"/>.</summary>
+    public ZnodeExtension Extended => Extension ?? new ZnodeExtension { Pzxid = Czxid };
 
-    public long MtimeMs { get; init; }
+    public ulong PathHash => Header.PathHash;
 
-    public int Version { get; init; }
+    public long Czxid => Header.Czxid;
 
-    public int AclId { get; init; }
+    public long Mzxid => Header.Mzxid;
 
-    public int ParentSlot { get; }
+    public long CtimeMs => Header.CtimeMs;
+
+    public long MtimeMs => Header.MtimeMs;
+
+    public int Version => Header.Version;
+
+    public int AclId => Header.AclId;
+
+    public int Slot => Header.Slot;
+
+    public int ParentSlot => Header.ParentSlot;
+
+    public ZnodeKind Kind => Extension?.Kind ?? ZnodeKind.Persistent;
+
+    public ChildTable? Children => Extension?.Children;
+
+    public int NumChildren => Children?.Count ?? 0;
+
+    public int Creates => Extension?.Creates ?? 0;
+
+    public int Aversion => Extension?.Aversion ?? 0;
+
+    public long Pzxid => Extension?.Pzxid ?? Czxid;
+
+    public long Owner => Extension?.Owner ?? 0;
+
+    public Stat Stat => Extension is { } extension ? ZnodeStats.Of(Header, extension) : ZnodeStats.Of(Header);
 
     /// <summary>Whether the data is null, which is different from data of length 0.</summary>
-    public bool HasNoData
+    public bool HasNoData => Header.HasNoData;
+
+    public int DataLength => Header.DataBytes;
+
+    /// <summary>The data, valid until the next command.</summary>
+    public ReadOnlySpan<byte> DataSpan
     {
-        get => (Unsigned(_name) & NoDataBit) != 0;
-        init
+        get
         {
-            int name = value ? Unsigned(_name) | NoDataBit : Unsigned(_name) & ~NoDataBit;
-            _name = _name >= 0 ? name : ~name;
+            ref ZnodeHeader header = ref Header;
+            return new(Bytes, _offset + header.DataOffset, header.DataBytes);
         }
     }
 
-    public ReadOnlyMemory<byte> Data =>
-        HasNoData ? NoData.Value : new(Content, NameBytes, Content.Length - NameBytes);
-
-    public ReadOnlySpan<byte> DataSpan => Content.AsSpan(NameBytes);
-
-    public int DataLength => Content.Length - NameBytes;
-
-    public int NameLength => _name >= 0 ? NameBytes : NameBytes / sizeof(char);
-
-    private int NameBytes => Unsigned(_name) & ~NoDataBit;
-
-    /// <summary>
-    /// Returns an array with the same name and other data. This is the only copy of the data that a client has sent.
-    /// </summary>
-    public byte[] ContentWith(ReadOnlySpan<byte> data)
+    /// <summary>The data or the mark for null. In a segment it is valid until the next command.</summary>
+    public ReadOnlyMemory<byte> LentData
     {
-        int nameBytes = NameBytes;
-        byte[] content = GC.AllocateUninitializedArray<byte>(nameBytes + data.Length);
-        Content.AsSpan(0, nameBytes).CopyTo(content);
-        data.CopyTo(content.AsSpan(nameBytes));
-        return content;
+        get
+        {
+            ref ZnodeHeader header = ref Header;
+            return header.HasNoData ? NoData.Value : new(Bytes, _offset + header.DataOffset, header.DataBytes);
+        }
     }
 
-    /// <summary>Returns the znode after a change of its data.</summary>
-    public Znode WithData(ReadOnlyMemory<byte> data, int version, long mzxid, long mtimeMs) => this with
+    public int NameLength => Header.NameLength;
+
+    public string NameText =>
+        HasAsciiName ? Encoding.Latin1.GetString(Name) : new string(MemoryMarshal.Cast<byte, char>(Name));
+
+    /// <summary>The size of the name and the data in bytes.</summary>
+    public int ContentBytes => RecordBytes - ZnodeHeader.Bytes;
+
+    /// <summary>The size of the record in bytes.</summary>
+    public int RecordBytes => Header.RecordBytes;
+
+    // The cast is safe: the constructors allow only the two types. A checked cast to an array is a call.
+    private byte[] Bytes
     {
-        Content = ContentWith(data.Span),
-        HasNoData = NoData.Is(data),
-        Version = version,
-        Mzxid = mzxid,
-        MtimeMs = mtimeMs,
-    };
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => _holder is ZnodeExtension extension ? extension.Bytes : Unsafe.As<byte[]>(_holder)!; // Not null: used.
+    }
+
+    private ref ZnodeHeader Header
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => ref Unsafe.As<byte, ZnodeHeader>(ref Bytes[_offset]);
+    }
+
+    private bool HasAsciiName => Header.HasAsciiName;
+
+    private ReadOnlySpan<byte> Name => new(Bytes, _offset + ZnodeHeader.Bytes, Header.NameBytes);
+
+    /// <summary>Whether both refer to the same record. Their extensions may differ.</summary>
+    public bool HasRecordOf(Znode other) => _offset == other._offset && Bytes == other.Bytes;
+
+    /// <summary>Completes a new record when it gets its slot.</summary>
+    public void AssignSlot(int slot) => Header.Slot = slot;
+
+    /// <summary>Completes a record from a snapshot, before it gets its slot.</summary>
+    public void AssignAcl(int aclId) => Header.AclId = aclId;
+
+    /// <summary>Returns the znode with other rare fields. No other znode may have that extension.</summary>
+    public Znode With(ZnodeExtension extension)
+    {
+        extension.Bytes = Bytes;
+        return new Znode(extension, _offset, Segment);
+    }
+
+    /// <summary>Returns the znode after a change of its data. This is the only copy of what a client sent.</summary>
+    public Znode WithData(ReadOnlySpan<byte> data, bool hasNoData, int version, long mzxid, long mtimeMs)
+    {
+        int kept = Header.DataOffset;
+        var place = RecordPlace.Own(kept + data.Length);
+        Bytes.AsSpan(_offset, kept).CopyTo(place.Bytes);
+        data.CopyTo(place.Bytes.AsSpan(kept));
+        ref ZnodeHeader header = ref new Znode(place).Header;
+        header.StoredDataLength = hasNoData ? ZnodeHeader.NoData : data.Length;
+        (header.Version, header.Mzxid, header.MtimeMs) = (version, mzxid, mtimeMs);
+        return At(place);
+    }
 
     /// <summary>
     /// Returns the znode with other data and the same stat, for the usage of quotas (<c>DataTree.updateQuotaStat</c>).
     /// </summary>
-    public Znode WithDataOnly(ReadOnlySpan<byte> data) =>
-        this with { Content = ContentWith(data), HasNoData = false };
+    public Znode WithDataOnly(ReadOnlySpan<byte> data) => WithData(data, hasNoData: false, Version, Mzxid, MtimeMs);
 
-    public bool IsNamed(ReadOnlySpan<char> name) => _name >= 0
-        ? Ascii.Equals(Content.AsSpan(0, NameBytes), name)
-        : MemoryMarshal.AsBytes(name).SequenceEqual(Content.AsSpan(0, NameBytes));
+    /// <summary>Returns the znode after a change of its ACL.</summary>
+    public Znode WithAcl(int aclId, int aversion)
+    {
+        Znode copy = CopyTo(RecordPlace.Own(RecordBytes));
+        copy.Header.AclId = aclId;
+        return copy.With(copy.Extended with { Aversion = aversion });
+    }
+
+    /// <summary>Returns the same state at another place.</summary>
+    public Znode CopyTo(RecordPlace place)
+    {
+        Bytes.AsSpan(_offset, RecordBytes).CopyTo(place.Bytes.AsSpan(place.Offset));
+        return At(place);
+    }
+
+    public bool IsNamed(ReadOnlySpan<char> name) =>
+        HasAsciiName ? Ascii.Equals(Name, name) : MemoryMarshal.AsBytes(name).SequenceEqual(Name);
 
     /// <summary>Whether both znodes have the same name.</summary>
-    public bool IsNamedAs(Znode other) => _name >= 0 == other._name >= 0
-        && Content.AsSpan(0, NameBytes).SequenceEqual(other.Content.AsSpan(0, other.NameBytes));
+    public bool IsNamedAs(Znode other) => HasAsciiName == other.HasAsciiName && Name.SequenceEqual(other.Name);
 
     public void CopyNameTo(Span<char> destination)
     {
-        if (_name >= 0)
-            Ascii.ToUtf16(Content.AsSpan(0, NameBytes), destination, out _);
+        if (HasAsciiName)
+            Ascii.ToUtf16(Name, destination, out _);
         else
-            Content.AsSpan(0, NameBytes).CopyTo(MemoryMarshal.AsBytes(destination));
+            Name.CopyTo(MemoryMarshal.AsBytes(destination));
     }
 
     /// <summary>Compares the names by ordinal. Snapshots have siblings in this order.</summary>
-    public static int CompareNames(Znode left, Znode right)
-    {
-        if (left._name >= 0 && right._name >= 0)
-            return left.Content.AsSpan(0, left.NameBytes).SequenceCompareTo(right.Content.AsSpan(0, right.NameBytes));
-        return string.CompareOrdinal(left.NameText, right.NameText);
-    }
+    public static int CompareNames(Znode left, Znode right) => left.HasAsciiName && right.HasAsciiName
+        ? left.Name.SequenceCompareTo(right.Name)
+        : string.CompareOrdinal(left.NameText, right.NameText);
 
-    public string NameText => _name >= 0
-        ? Encoding.Latin1.GetString(Content, 0, NameBytes)
-        : new string(MemoryMarshal.Cast<byte, char>(Content.AsSpan(0, NameBytes)));
-
-    private static int Unsigned(int name) => name ^ (name >> 31); // This is the complement of a negative number.
+    private Znode At(RecordPlace place) => Extension is { } extension
+        ? new Znode(extension with { Bytes = place.Bytes }, place.Offset, place.Segment)
+        : new Znode(place);
 }

@@ -18,11 +18,6 @@ internal sealed class ZnodeDigest(AclTable acls)
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public UInt128 Of(Znode znode) => DataOf(znode) + ChildrenOf(znode) + IdentityOf(znode);
 
-    /// <summary>Whether <see cref="DataOf"/> differs between two records of the same znode.</summary>
-    public static bool HasOtherData(Znode before, Znode after) =>
-        !ReferenceEquals(before.Content, after.Content) || before.Mzxid != after.Mzxid
-        || before.Version != after.Version;
-
     /// <summary>
     /// Returns the change of the digest when a record replaces another one of the same znode, without that of
     /// <see cref="DataOf"/>.
@@ -49,8 +44,8 @@ internal sealed class ZnodeDigest(AclTable acls)
     }
 
     /// <summary>
-    /// Returns the hash of the counters of children. It is 0 for a znode that never had a child, whichever of the two
-    /// types its record has.
+    /// Returns the hash of the counters of children. It is 0 for a znode that never had a child, with or without an
+    /// extension.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static UInt128 ChildrenOf(Znode znode)

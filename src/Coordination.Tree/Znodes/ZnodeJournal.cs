@@ -27,12 +27,12 @@ internal sealed class ZnodeJournal
         for (int i = _steps.Count - 1; i >= 0; i--)
         {
             (int slot, Znode? before) = _steps[i];
-            if (before is null)
+            if (before is not { } znode)
                 store.Unlink(slot);
             else if (slot == WasUnlinked)
-                store.Link(before);
+                store.Link(znode);
             else
-                store.Replace(slot, before);
+                store.Replace(slot, znode);
         }
     }
 }

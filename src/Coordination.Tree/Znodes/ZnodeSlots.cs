@@ -9,11 +9,11 @@ namespace Coordination.Tree.Znodes;
 /// </remarks>
 internal sealed class ZnodeSlots
 {
-    private const int PageBits = 10;
+    private const int PageBits = 9; // A page has 8 KiB, which the first write after a capture copies.
     private const int PageSize = 1 << PageBits;
 
     // Pages after the highest slot that was ever used are null.
-    private Znode?[][] _pages = [];
+    private Znode[][] _pages = [];
     private bool[] _shared = [];
     private int[] _free = [];
     private int _freeCount;
@@ -24,17 +24,18 @@ internal sealed class ZnodeSlots
     /// <summary>The number of captures so far.</summary>
     public int Captures { get; private set; }
 
-    /// <summary>Returns the znode in a used slot.</summary>
+    /// <summary>Returns the znode in a slot; <see cref="Znode.IsNone"/> if it is free.</summary>
     public Znode this[int slot]
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => _pages[slot >> PageBits][slot & (PageSize - 1)]!; // Not null: the slot is used.
+        get => _pages[slot >> PageBits][slot & (PageSize - 1)];
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public int Take(Znode znode)
     {
         int slot = _freeCount > 0 ? _free[--_freeCount] : Extend();
+        znode.AssignSlot(slot);
         Put(slot, znode);
         return slot;
     }
@@ -44,25 +45,25 @@ internal sealed class ZnodeSlots
     /// <summary>Frees a slot. The next new znode gets this slot.</summary>
     public void Free(int slot)
     {
-        Put(slot, null);
+        Put(slot, default);
         if (_freeCount == _free.Length)
             Array.Resize(ref _free, Math.Max(16, _free.Length * 2));
         _free[_freeCount++] = slot;
     }
 
     /// <summary>Returns the current pages, which never change after that.</summary>
-    public Znode?[][] Capture()
+    public Znode[][] Capture()
     {
         Captures++;
         _shared.AsSpan().Fill(true);
         return _pages.AsSpan(0, (Length + PageSize - 1) >> PageBits).ToArray();
     }
 
-    /// <summary>Returns the znode in a slot of captured pages; null if the slot was free.</summary>
-    public static Znode? Look(Znode?[][] pages, int slot) => pages[slot >> PageBits][slot & (PageSize - 1)];
+    /// <summary>Returns the znode in a slot of captured pages.</summary>
+    public static Znode Look(Znode[][] pages, int slot) => pages[slot >> PageBits][slot & (PageSize - 1)];
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void Put(int slot, Znode? znode)
+    private void Put(int slot, Znode znode)
     {
         int page = slot >> PageBits;
         if (_shared[page])
@@ -84,7 +85,7 @@ internal sealed class ZnodeSlots
             Array.Resize(ref _shared, _pages.Length);
         }
 
-        _pages[page] ??= new Znode?[PageSize];
+        _pages[page] ??= LastingArrays.Allocate<Znode>(PageSize, isOfManyZnodes: page >= 16);
         return Length++;
     }
 }

@@ -26,7 +26,11 @@ internal sealed class ZnodeStore
     {
         _acls = acls;
         _digests = new DigestSum(_slots, acls);
+        Segments = new RecordSegments(_slots, _found);
     }
+
+    /// <summary>The memory for the records of new znodes. Compact it between two commands.</summary>
+    public RecordSegments Segments { get; }
 
     public EphemeralIndex Ephemerals { get; } = new();
 
@@ -56,14 +60,15 @@ internal sealed class ZnodeStore
             return known;
 
         Znode? znode = Walk(path, out slot);
-        if (znode is not null)
-            _found.Add(znode, slot);
+        if (znode is { } found)
+            _found.Add(found, slot);
         return znode;
     }
 
     /// <summary>
     /// Like <c>Find</c>, but searches name by name from the root. The empty path is the root too.
     /// </summary>
+    [MethodImpl(MethodImplOptions.NoInlining)] // Inlined, it would use up the inlining budget of its callers.
     public Znode? Walk(ReadOnlySpan<char> path, out int slot)
     {
         slot = RootSlot;
@@ -96,6 +101,13 @@ internal sealed class ZnodeStore
             slot = children.Find(_slots, pathHash, name, out child);
         return child;
     }
+
+    /// <summary>
+    /// Returns the data of a znode for a caller that may keep it. Data in a segment is copied: the segment may be
+    /// reused, and 100 bytes would keep megabytes alive.
+    /// </summary>
+    public ReadOnlyMemory<byte> DataOf(Znode znode) =>
+        znode.Segment == RecordPlace.NoSegment || znode.HasNoData ? znode.LentData : _found.CopyDataOf(znode);
 
     /// <summary>Adds the root. Call it once.</summary>
     public void Plant(Znode root)
@@ -150,7 +162,9 @@ internal sealed class ZnodeStore
         _slots.Replace(slot, next);
         _found.Replace(slot, next);
         _digests.Replace(slot, previous, next);
-        ContentBytes += next.Content.Length - previous.Content.Length;
+        ContentBytes += next.ContentBytes - previous.ContentBytes;
+        if (!previous.HasRecordOf(next))
+            Segments.Release(previous);
         if (previous.AclId != next.AclId)
         {
             _acls.Retain(next.AclId);
@@ -165,20 +179,20 @@ internal sealed class ZnodeStore
     /// </summary>
     public void CountCreation(int slot, long zxid)
     {
-        if (FindOwn(slot) is { Children: not null } own)
+        Znode parent = _slots[slot];
+        if (FindOwnExtension(parent) is { Children: not null })
         {
-            _digests.CountChildren(own, created: 1, zxid);
+            _digests.CountChildren(parent, created: 1, zxid);
             return;
         }
 
-        ExtendedZnode parent = ExtendedZnode.From(_slots[slot]);
-        Replace(slot, parent with
+        Replace(slot, parent.With(parent.Extended with
         {
             Creates = unchecked(parent.Creates + 1),
             Pzxid = zxid,
             Children = parent.Children ?? new ChildTable(),
             Captures = _slots.Captures,
-        });
+        }));
     }
 
     /// <summary>
@@ -187,19 +201,19 @@ internal sealed class ZnodeStore
     public void CountDeletion(int slot, long zxid)
     {
         // A deletion changes pzxid but not the counter of creations (DataTree.deleteNode).
-        if (FindOwn(slot) is { Children.Count: > 0 } own)
+        Znode parent = _slots[slot];
+        if (FindOwnExtension(parent) is { Children.Count: > 0 })
         {
-            _digests.CountChildren(own, created: 0, zxid);
+            _digests.CountChildren(parent, created: 0, zxid);
             return;
         }
 
-        ExtendedZnode parent = ExtendedZnode.From(_slots[slot]);
-        Replace(slot, parent with
+        Replace(slot, parent.With(parent.Extended with
         {
             Pzxid = zxid,
             Children = parent.Children is { Count: > 0 } left ? left : null,
             Captures = _slots.Captures,
-        });
+        }));
     }
 
     /// <summary>Records all further steps, so that they can be undone.</summary>
@@ -266,7 +280,7 @@ internal sealed class ZnodeStore
         long znodes = 0;
         long bytes = 0;
         var waiting = new Stack<Znode>([top]);
-        while (waiting.TryPop(out Znode? znode))
+        while (waiting.TryPop(out Znode znode))
         {
             znodes++;
             bytes += znode.DataLength;
@@ -283,20 +297,23 @@ internal sealed class ZnodeStore
     }
 
     /// <summary>Returns the number of descendants of a znode.</summary>
-    public int CountBelow(Znode top) => ReferenceEquals(top, Root) ? Count - 1 : (int)MeasureFrom(top).Znodes - 1;
+    public int CountBelow(Znode top) => top.Slot == RootSlot ? Count - 1 : (int)MeasureFrom(top).Znodes - 1;
 
     /// <summary>The number of slots, including free ones.</summary>
     public int SlotCount => _slots.Length;
 
-    public Znode?[][] Capture() => _slots.Capture();
+    public Znode[][] Capture() => _slots.Capture();
 
-    // Returns the record in a slot if nobody else has it: neither an image nor a journal. Its counters of children may
-    // change in place. A new record for each child would be a quarter of what a creation allocates.
-    private ExtendedZnode? FindOwn(int slot) =>
-        _journal is null && _slots[slot] is ExtendedZnode znode && znode.Captures == _slots.Captures ? znode : null;
+    // Returns the extension if nobody else has it: neither an image nor a journal. Its counters of children may change
+    // in place. A new one for each child would be a quarter of what a creation allocates.
+    private ZnodeExtension? FindOwnExtension(Znode znode) =>
+        _journal is null && znode.Extension is { } extension && extension.Captures == _slots.Captures
+            ? extension
+            : null;
 
     // Compares the names from the last one to the first. A read needs the array with the last name anyway, and many
     // paths share the others.
+    [MethodImpl(MethodImplOptions.NoInlining)] // Inlined, it would use up the inlining budget of its callers.
     private bool IsAt(Znode znode, ReadOnlySpan<char> path)
     {
         int end = path.Length;
@@ -320,7 +337,7 @@ internal sealed class ZnodeStore
     private void CountIn(int slot, Znode znode)
     {
         Count++;
-        ContentBytes += znode.Content.Length;
+        ContentBytes += znode.ContentBytes;
         _digests.Add(znode);
         _acls.Retain(znode.AclId);
         if (znode.Kind == ZnodeKind.Ephemeral)
@@ -332,8 +349,9 @@ internal sealed class ZnodeStore
     private void CountOut(int slot, Znode znode)
     {
         Count--;
-        ContentBytes -= znode.Content.Length;
+        ContentBytes -= znode.ContentBytes;
         _digests.Remove(slot, znode);
+        Segments.Release(znode);
         _acls.Release(znode.AclId);
         if (znode.Kind == ZnodeKind.Ephemeral)
             Ephemerals.Remove(znode.Owner, slot);

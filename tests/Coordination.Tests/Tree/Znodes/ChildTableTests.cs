@@ -92,5 +92,6 @@ public sealed class ChildTableTests
     private static ulong HashOf(string name, bool collide) =>
         collide ? (ulong)name.Length << 32 : PathHash.Child(PathHash.Root(seed: 0), name);
 
-    private static Znode Make(string name, ulong hash) => new(name, [], new ZnodeBirth(hash, 0, AclTable.OpenId, 0, 0));
+    private static Znode Make(string name, ulong hash) =>
+        new(name, [], new ZnodeHeader(hash, 0, AclTable.OpenId, 0, 0));
 }

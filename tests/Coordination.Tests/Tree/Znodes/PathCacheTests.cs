@@ -28,7 +28,7 @@ public sealed class PathCacheTests
             }
             else
             {
-                Put(path, known.Znode is null ? free.Pop() : known.Slot, isFound: step % 2 == 0);
+                Put(path, known.Znode.IsNone ? free.Pop() : known.Slot, isFound: step % 2 == 0);
             }
 
             Assert.All(Enumerable.Range(0, 200), i => IsTrueOf($"/{i}"));
@@ -49,7 +49,7 @@ public sealed class PathCacheTests
             if (cache.Find(HashOf(path), out int slot) is not { } said)
                 return;
             Assert.Equal(HashOf(path), said.PathHash);
-            Assert.Contains(model.Values, known => ReferenceEquals(known.Znode, said) && known.Slot == slot);
+            Assert.Contains(model.Values, known => known.Znode.HasRecordOf(said) && known.Slot == slot);
         }
     });
 
@@ -78,6 +78,21 @@ public sealed class PathCacheTests
         cache.Add(NewZnode(1), slot: 1);
 
         Assert.Null(cache.Find(1 + (1UL << 32), out _));
+    }
+
+    [Fact]
+    public void The_copy_of_a_znode_that_displaced_another_is_kept_from_its_second_read_on()
+    {
+        var cache = new PathCache();
+        var znode = new Znode("n", [1, 2], new ZnodeHeader(pathHash: 1, 0, 0, 0, 0) { Slot = 2 });
+        cache.Add(NewZnode(1), slot: 1);
+        cache.Add(znode, slot: 2);
+
+        byte[][] copies = [cache.CopyDataOf(znode), cache.CopyDataOf(znode), cache.CopyDataOf(znode)];
+
+        Assert.All(copies, copy => Assert.Equal([1, 2], copy));
+        Assert.NotSame(copies[0], copies[1]);
+        Assert.Same(copies[1], copies[2]);
     }
 
     [Theory]
@@ -152,7 +167,7 @@ public sealed class PathCacheTests
     }
 
     private static Znode NewZnode(ulong pathHash) =>
-        new("n", [], new ZnodeBirth(pathHash, ParentSlot: 0, AclId: 0, Zxid: 0, TimeMs: 0));
+        new("n", [], new ZnodeHeader(pathHash, parentSlot: 0, aclId: 0, zxid: 0, timeMs: 0));
 
     // Forty different ones: several paths share each.
     private static ulong HashOf(string path) =>

@@ -1,24 +1,18 @@
 namespace Coordination.Tree.Znodes;
 
-/// <summary>A znode that has had children, is not persistent, or had its ACL replaced.</summary>
+/// <summary>The further fields of a znode that has had children, is not persistent, or had its ACL replaced.</summary>
 /// <remarks>
-/// Its two counters of children are the only fields that may change: see <see cref="ZnodeStore.CountCreation"/>.
+/// The two counters of children are the only fields that may change: see <see cref="ZnodeStore.CountCreation"/>.
 /// </remarks>
-internal sealed record class ExtendedZnode : Znode
+internal sealed record class ZnodeExtension
 {
     private long _pzxid;
     private int _creates;
 
-    public ExtendedZnode(ReadOnlySpan<char> name, ReadOnlySpan<byte> data, in ZnodeBirth birth)
-        : this(NamedData.Of(name, data), birth)
-    {
-    }
-
-    public ExtendedZnode(in NamedData content, in ZnodeBirth birth)
-        : base(content, birth) => Pzxid = birth.Zxid;
-
-    private ExtendedZnode(Znode plain)
-        : base(plain) => Pzxid = plain.Czxid;
+    /// <summary>
+    /// The array with the record, because a znode has room for only one reference. <see cref="Znode.With"/> sets it.
+    /// </summary>
+    public byte[] Bytes { get; set; } = [];
 
     public long Pzxid
     {
@@ -50,7 +44,7 @@ internal sealed record class ExtendedZnode : Znode
     public ZnodeKind Kind { get; init; }
 
     /// <summary>
-    /// At least this number of captures (<see cref="ZnodeSlots.Captures"/>) came before this record. If there was none
+    /// At least this number of captures (<see cref="ZnodeSlots.Captures"/>) came before this object. If there was none
     /// since, no image has it.
     /// </summary>
     public int Captures { get; init; }
@@ -63,6 +57,4 @@ internal sealed record class ExtendedZnode : Znode
         _creates = unchecked(_creates + created);
         _pzxid = zxid;
     }
-
-    public static ExtendedZnode From(Znode znode) => znode as ExtendedZnode ?? new ExtendedZnode(znode);
 }

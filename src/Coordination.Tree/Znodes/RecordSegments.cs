@@ -1,0 +1,142 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+
+namespace Coordination.Tree.Znodes;
+
+/// <summary>The arrays that the short records of new znodes share.</summary>
+/// <remarks>
+/// <para>Most znodes outlive several garbage collections. As objects of their own, each would be traced and moved
+/// twice, which stops a server for 25 ms at a time while it creates znodes. The collector does not look into an array
+/// of bytes, and does not move a large one.</para>
+/// <para>Records are appended to the open segment and never change, so images share them without a copy. A record is
+/// dead when its znode is deleted or set. If a quarter of all bytes is dead, the segment with the largest dead part is
+/// emptied step by step: its live records are appended again. So the segments have about 4/3 of the size of the live
+/// records at most (Rosenblum and Ousterhout's log-structured file system cleans its segments in this way).</para>
+/// </remarks>
+/// <param name="slots">The znodes. A record is live if its slot refers to it.</param>
+/// <param name="found">The cache that has to follow a record when it moves.</param>
+internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
+{
+    /// <summary>A longer record has an array of its own, so that a read need not copy its data.</summary>
+    public const int LongestRecord = 512;
+
+    public const int SmallestSegment = 4 << 10;
+    public const int LargestSegment = 4 << 20;
+
+    /// <summary>
+    /// The bytes that are examined for each byte that dies. At least a quarter of them is dead, so emptying is twice as
+    /// fast as dying, and a command pays in proportion to what it deletes.
+    /// </summary>
+    private const int Pace = 8;
+
+    // By their numbers, with gaps. No segment has the number 0.
+    private Segment?[] _segments = [null];
+    private Segment? _open;
+
+    // The totals of all segments but the open one.
+    private long _closedBytes;
+    private long _closedDeadBytes;
+
+    private Segment? _emptying;
+    private int _nextToExamine;
+    private long _diedBytes; // Since the last call of Compact.
+
+    // The array of an emptied segment that no image has. With it a queue allocates nothing, however long it runs.
+    private byte[]? _spare;
+
+    /// <summary>The size of all arrays in bytes.</summary>
+    public long AllocatedBytes => _closedBytes + (_open?.Bytes.Length ?? 0) + (_spare?.Length ?? 0);
+
+    /// <summary>Returns the memory for a new record. Write it before the next call of <see cref="Compact"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public RecordPlace Reserve(int length)
+    {
+        if (length > LongestRecord)
+            return RecordPlace.Own(length);
+
+        int aligned = Aligned(length);
+        Segment open = _open is { } known && known.UsedBytes + aligned <= known.Bytes.Length ? known : Open();
+        RecordPlace place = open.PlaceAt(open.UsedBytes);
+        open.UsedBytes += aligned;
+        return place;
+    }
+
+    /// <summary>Counts a record that has left its slot.</summary>
+    public void Release(Znode znode)
+    {
+        if (_segments[znode.Segment] is not { } segment)
+            return;
+
+        int length = Aligned(znode.RecordBytes);
+        segment.DeadBytes += length;
+        _diedBytes += length;
+        if (segment != _open)
+            _closedDeadBytes += length;
+    }
+
+    /// <summary>Does the work for the records that have died since the last call.</summary>
+    public void Compact()
+    {
+        long budget = Pace * _diedBytes;
+        _diedBytes = 0;
+        while (budget > 0 && (_emptying ??= FindWasteful()) is { } segment)
+        {
+            var record = new Znode(segment.PlaceAt(_nextToExamine));
+            MoveIfLive(record);
+            int length = Aligned(record.RecordBytes);
+            budget -= length;
+            _nextToExamine += length;
+            if (_nextToExamine == segment.UsedBytes)
+                Drop(segment);
+        }
+    }
+
+    private static int Aligned(int length) => (length + ZnodeHeader.Alignment - 1) & -ZnodeHeader.Alignment;
+
+    private Segment? FindWasteful() => _closedDeadBytes * 4 <= _closedBytes
+        ? null
+        : _segments.OfType<Segment>().Where(segment => segment != _open)
+            .MaxBy(static segment => segment.DeadBytes * LargestSegment / segment.Bytes.Length);
+
+    private void MoveIfLive(Znode record)
+    {
+        Znode current = slots[record.Slot];
+        if (current.IsNone || !current.HasRecordOf(record))
+            return;
+
+        Znode moved = current.CopyTo(Reserve(current.RecordBytes));
+        slots.Replace(record.Slot, moved);
+        found.Replace(record.Slot, moved);
+    }
+
+    private void Drop(Segment segment)
+    {
+        _segments[segment.Number] = null;
+        _closedBytes -= segment.Bytes.Length;
+        _closedDeadBytes -= segment.DeadBytes;
+        (_emptying, _nextToExamine) = (null, 0);
+        if (segment.Captures == slots.Captures)
+            _spare = segment.Bytes;
+    }
+
+    private Segment Open()
+    {
+        _closedBytes += _open?.Bytes.Length ?? 0;
+        _closedDeadBytes += _open?.DeadBytes ?? 0;
+
+        // A segment has up to an eighth of the size of the live records, so a small tree stays small.
+        long eighth = Math.Clamp((_closedBytes - _closedDeadBytes) / 8, SmallestSegment, LargestSegment);
+        int length = 1 << BitOperations.Log2((ulong)eighth);
+        byte[] bytes = _spare?.Length <= 2 * length ? _spare : GC.AllocateUninitializedArray<byte>(length);
+        _spare = null;
+
+        int number = Array.IndexOf(_segments, null, startIndex: 1);
+        if (number < 0)
+        {
+            number = _segments.Length;
+            Array.Resize(ref _segments, 2 * number);
+        }
+
+        return _open = _segments[number] = new Segment(number, bytes, slots.Captures);
+    }
+}

@@ -1,7 +1,10 @@
 namespace Coordination.Raft;
 
-/// <summary>An entry of the log. Immutable, so it is passed on by reference.</summary>
-internal sealed class Entry(long index, long term, EntryKind kind, ReadOnlyMemory<byte> payload)
+/// <summary>
+/// An entry of the log. It is a value, because the log keeps 100,000 entries long enough for the garbage collector to
+/// copy each object twice.
+/// </summary>
+internal readonly struct Entry(long index, long term, EntryKind kind, ReadOnlyMemory<byte> payload)
 {
     /// <summary>The index in the log, from 1.</summary>
     public long Index { get; } = index;

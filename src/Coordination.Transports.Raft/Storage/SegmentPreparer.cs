@@ -12,7 +12,11 @@ internal sealed class SegmentPreparer(DataDirectory directory) : IThreadPoolWork
     private const string Name = "log/next";
     private const int ChunkBytes = 1 << 20;
 
-    private static readonly byte[] Zeros = new byte[ChunkBytes];
+    // Linux may cache what one call writes as one piece, and then goes through all its blocks at each later write and
+    // sync.
+    private const int WriteBytes = 64 << 10;
+
+    private static readonly byte[] Zeros = new byte[WriteBytes];
 
     private readonly Lock _gate = new();
     private IStorageFile? _file;
@@ -138,7 +142,7 @@ internal sealed class SegmentPreparer(DataDirectory directory) : IThreadPoolWork
             _file ??= Storage.Create(Name);
             while (_filled < size)
             {
-                int length = Math.Min(ChunkBytes, size - _filled);
+                int length = Math.Min(WriteBytes, size - _filled);
                 _file.Write(_filled, Zeros.AsSpan(0, length));
                 _filled += length;
             }

@@ -71,6 +71,8 @@ internal sealed class PeerLink(
 
     protected override bool IsBrief => true;
 
+    protected override bool MayBlock => _stream is null;
+
     protected override void On(List<PeerMessage> messages)
     {
         long bytes = messages.Sum(static message => (long)PeerCodec.MostBytesOf(message));

@@ -24,6 +24,9 @@ internal sealed record PeerLinks(
     /// <summary>How long one side waits for the other before it closes the connection. Default: 2 s.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>See <see cref="RaftReplicaOptions.Tick"/>.</summary>
+    public required TimeSpan Tick { get; init; }
+
     /// <summary>See <see cref="RaftReplicaOptions.FindAddress"/>.</summary>
     public Func<byte, string?>? FindAddress { get; init; }
 

@@ -92,44 +92,60 @@ internal sealed class PeerListener : IDisposable
     {
         ReplicaIdentity peer = default;
         IPAddress? from = null;
+        Stream? stream = null;
+        ITimer? watch = null;
         string dialler = "an unknown address";
+        PeerInput input;
         try
         {
             dialler = $"{socket.RemoteEndPoint}";
             from = (socket.RemoteEndPoint as IPEndPoint)?.Address;
             socket.NoDelay = true;
             socket.ReceiveTimeout = socket.SendTimeout = (int)_links.Patience.TotalMilliseconds;
-            using Stream stream = _links.Security.Accept(socket, _links.Self(), out PeerHello hello);
+            stream = _links.Security.Accept(socket, _links.Self(), out PeerHello hello);
             socket.ReceiveTimeout = 0;
-            var remote = (IPEndPoint)socket.RemoteEndPoint!; // Not null: it is connected.
-            // The socket shows IPv4 addresses in their IPv6 form, which the options do not use.
-            IPAddress address = remote.Address.IsIPv4MappedToIPv6 ? remote.Address.MapToIPv4() : remote.Address;
-            _links.Dialled(hello.Replica, new IPEndPoint(address, hello.Port));
-            lock (_gate)
-            {
-                if (_current.Remove(hello.Replica.Incarnation, out Socket? earlier))
-                    earlier.Dispose();
-                _current.Add(hello.Replica.Incarnation, socket);
-            }
-
+            Admit(socket, hello);
             peer = hello.Replica;
             dialler = $"replica {peer.ReplicaId} at {dialler}";
-            var reader = new PeerReader(stream);
-            while (!_isOver)
-                Hand(socket, peer, reader.Read());
+            input = new PeerInput(new PeerReader(stream), message => Hand(socket, peer, message), Close, _scheduler);
+            watch = _links.Time.CreateOwnTimer(_ => input.Watch(), null, _links.Tick, _links.Tick);
         }
         catch (Exception error)
         {
-            // The top of the loop of one connection. A replica may close it, but not say what nobody can read.
+            Close(error); // The top of the loop of one connection.
+            return;
+        }
+
+        input.Execute();
+
+        void Close(Exception error)
+        {
+            watch?.Dispose();
+            stream?.Dispose();
+            // A replica may close the connection, but not say what nobody can read.
             bool isClosed = error is SocketException or ObjectDisposedException or EndOfStreamException;
             // Health checks connect and leave, and so does a replica that stops just then.
             LogLevel level = error is EndOfStreamException ? LogLevel.Debug : LogLevel.Warning;
             string reason = _links.Describe(error);
             if ((peer == default || !isClosed) && !_isOver && (level == LogLevel.Debug || _refused.IsDue(from, reason)))
                 PeerLog.Refused(_links.Logger, level, _self, dialler, reason);
+            End(socket, peer);
         }
+    }
 
-        End(socket, peer);
+    /// <summary>Makes a connection the one that counts for its replica.</summary>
+    private void Admit(Socket socket, PeerHello hello)
+    {
+        var remote = (IPEndPoint)socket.RemoteEndPoint!; // Not null: it is connected.
+        // The socket shows IPv4 addresses in their IPv6 form, which the options do not use.
+        IPAddress address = remote.Address.IsIPv4MappedToIPv6 ? remote.Address.MapToIPv4() : remote.Address;
+        _links.Dialled(hello.Replica, new IPEndPoint(address, hello.Port));
+        lock (_gate)
+        {
+            if (_current.Remove(hello.Replica.Incarnation, out Socket? earlier))
+                earlier.Dispose();
+            _current.Add(hello.Replica.Incarnation, socket);
+        }
     }
 
     private void Hand(Socket socket, ReplicaIdentity peer, PeerMessage message)
@@ -137,7 +153,7 @@ internal sealed class PeerListener : IDisposable
         lock (_gate)
         {
             // Messages of an earlier connection are dropped once a later one has begun.
-            if (_current.GetValueOrDefault(peer.Incarnation) == socket)
+            if (!_isOver && _current.GetValueOrDefault(peer.Incarnation) == socket)
                 _links.Receiver.OnMessage(peer, message);
         }
     }

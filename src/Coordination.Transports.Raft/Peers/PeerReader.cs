@@ -18,6 +18,11 @@ internal sealed class PeerReader(Stream stream)
     private int _start;
     private int _end;
 
+    /// <summary>Whether the next message has been received whole, so that <see cref="Read"/> does not wait.</summary>
+    /// <exception cref="IOException">The message is damaged.</exception>
+    public bool HasMessage => _end - _start >= PeerFrame.HeaderBytes
+        && _end - _start - PeerFrame.HeaderBytes >= PeerFrame.ReadLength(_buffer.AsSpan(_start));
+
     /// <summary>Waits for the next message.</summary>
     /// <exception cref="EndOfStreamException">The other side has closed the connection.</exception>
     /// <exception cref="IOException">The message is damaged, or has a later version.</exception>

@@ -56,6 +56,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
             options.TimeProvider,
             logger)
         {
+            Tick = options.Tick,
             FindAddress = options.FindAddress,
         };
         if (Patience is { } patience)

@@ -23,7 +23,14 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
     /// <inheritdoc cref="ActorThread.IActor.IsBrief" />
     protected virtual bool IsBrief => false;
 
+    /// <inheritdoc cref="ActorThread.IActor.MayBlock" />
+    protected virtual bool MayBlock => true;
+
     bool ActorThread.IActor.IsBrief => IsBrief;
+
+    bool ActorThread.IActor.MayBlock => MayBlock;
+
+    TimeSpan ActorThread.IActor.RecentRun { get; set; }
 
     bool ActorThread.IActor.HasMore => Volatile.Read(ref _inbox).Count > 0;
 
@@ -83,6 +90,12 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
         return true;
     }
 
+    bool ActorThread.IActor.TryRest()
+    {
+        lock (_gate)
+            return TryRest();
+    }
+
     /// <summary>Processes all messages that have arrived since the last call, in order.</summary>
     protected abstract void On(List<T> messages);
 
@@ -90,11 +103,20 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
     {
         lock (_gate)
         {
+            if (TryRest())
+                return false;
             (_inbox, _taken) = (_taken, _inbox);
-            _isRunning = _taken.Count > 0 && !_isOver;
-            if (!_isRunning)
-                _ended?.TrySetResult(true);
-            return _isRunning;
+            return true;
         }
+    }
+
+    // The caller holds the lock.
+    private bool TryRest()
+    {
+        if (_inbox.Count > 0 && !_isOver)
+            return false;
+        _isRunning = false;
+        _ended?.TrySetResult(true);
+        return true;
     }
 }

@@ -11,6 +11,9 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </summary>
 internal static class ActorThread
 {
+    // To wake a thread takes 10 to 20 µs. That is not worth saving beside work that takes much longer.
+    private static readonly TimeSpan LongestQuickRun = TimeSpan.FromMilliseconds(1);
+
     // The actors that were woken on this thread and have not begun. Null if the thread neither runs an actor nor
     // gathers.
     [ThreadStatic]
@@ -31,8 +34,17 @@ internal static class ActorThread
         /// </summary>
         bool IsBrief { get; }
 
+        /// <summary>Whether the next run may wait for long, however quick the last ones were.</summary>
+        bool MayBlock { get; }
+
+        /// <summary>The duration of the last runs. A long one counts at once, and is forgotten slowly.</summary>
+        TimeSpan RecentRun { get; set; }
+
         /// <summary>Processes the new messages. Returns false if there were none; the actor is then idle.</summary>
         bool TryRun();
+
+        /// <summary>Makes the actor idle. Returns false if it has new messages.</summary>
+        bool TryRest();
     }
 
     /// <summary>Whether an actor was woken on this thread and has not begun.</summary>
@@ -93,12 +105,38 @@ internal static class ActorThread
         _woken = null;
     }
 
+    /// <summary>
+    /// Ends gathering, and runs the gathered actors on this thread while they are quick. All other work goes to other
+    /// threads, so the caller is soon free again. An actor that has been quick can still block, as on a disk that
+    /// hangs.
+    /// </summary>
+    public static void RunGathered()
+    {
+        List<IActor> woken = _woken ?? throw new InvalidOperationException("This thread does not gather.");
+        while (TakeNext(woken) is { } actor)
+        {
+            if (TryFinishQuickly(actor))
+                continue;
+            woken.Insert(0, actor);
+            break;
+        }
+
+        EndGathering();
+    }
+
+    private static bool TryFinishQuickly(IActor actor)
+    {
+        if (actor.MayBlock || actor.RecentRun >= LongestQuickRun)
+            return false;
+        return !TryRun(actor) || actor.TryRest();
+    }
+
     private static void Run(List<IActor> woken)
     {
         _woken = woken;
         while (TakeNext(woken) is { } actor)
         {
-            while (actor.TryRun())
+            while (TryRun(actor))
             {
                 if (actor.HasMore)
                     HandOn();
@@ -106,6 +144,16 @@ internal static class ActorThread
         }
 
         _woken = null;
+    }
+
+    private static bool TryRun(IActor actor)
+    {
+        long began = TimeProvider.System.GetTimestamp();
+        if (!actor.TryRun())
+            return false;
+        TimeSpan took = TimeProvider.System.GetElapsedTime(began);
+        actor.RecentRun = took > actor.RecentRun ? took : (actor.RecentRun + took) / 2;
+        return true;
     }
 
     /// <summary>

@@ -63,6 +63,8 @@ internal sealed class CoreActor(
 
     protected override bool IsBrief => true;
 
+    protected override bool MayBlock => false;
+
     protected override void On(List<CoreMessage> messages)
     {
         foreach (CoreMessage message in messages)

@@ -25,6 +25,8 @@ internal sealed class WriterActor(
     /// <summary>The durations of writes with their sync. Writes that share a sync count once.</summary>
     public LatencyHistogram Writes { get; } = new();
 
+    protected override bool MayBlock => false;
+
     protected override void On(List<WriterMessage> messages)
     {
         long sequence = 0;

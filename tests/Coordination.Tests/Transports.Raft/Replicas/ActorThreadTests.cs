@@ -1,8 +1,8 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Replicas;
-using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -103,11 +103,46 @@ public sealed class ActorThreadTests
         Assert.True(isDone);
     }
 
-    private sealed class TestActor(bool isBrief, Action<List<int>> act)
-        : Actor<int>(WorkScheduler.ThreadPool, static _ => { })
+    [Theory]
+    [InlineData(false, 0, true)]
+    [InlineData(true, 0, false)]
+    [InlineData(false, 1, false)]
+    public void A_gathered_actor_runs_on_the_caller_only_if_it_is_quick(bool mayBlock, int recentMs, bool runsHere)
     {
-        protected override bool IsBrief => isBrief;
+        var ran = new BlockingCollection<int>();
+        var actor = new TestActor(isBrief: false, _ => ran.Add(Environment.CurrentManagedThreadId), mayBlock);
+        ((ActorThread.IActor)actor).RecentRun = TimeSpan.FromMilliseconds(recentMs);
 
-        protected override void On(List<int> messages) => act(messages);
+        ActorThread.TryGather();
+        actor.Post(0);
+        ActorThread.RunGathered();
+
+        Assert.True(ran.TryTake(out int thread, Patience));
+        Assert.Equal(runsHere, thread == Environment.CurrentManagedThreadId);
+    }
+
+    [Fact]
+    public void An_actor_that_always_has_more_leaves_the_caller_after_one_run()
+    {
+        var ran = new BlockingCollection<(int Message, bool IsHere)>();
+        int here = Environment.CurrentManagedThreadId;
+        TestActor? actor = null;
+        actor = new TestActor(isBrief: true, Again, mayBlock: false);
+
+        ActorThread.TryGather();
+        actor.Post(0);
+        ActorThread.RunGathered();
+
+        Assert.Equal(
+            [(0, true), (1, false), (2, false)], ran.GetConsumingEnumerable(TestContext.Current.CancellationToken));
+
+        void Again(List<int> messages)
+        {
+            ran.Add((messages[0], Environment.CurrentManagedThreadId == here));
+            if (messages[0] < 2)
+                actor?.Post(messages[0] + 1);
+            else
+                ran.CompleteAdding();
+        }
     }
 }

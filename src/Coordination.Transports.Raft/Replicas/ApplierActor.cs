@@ -49,6 +49,8 @@ internal sealed class ApplierActor(
     /// <summary>The index of the last applied entry.</summary>
     public long Applied => snapshots.Applied.Index;
 
+    protected override bool MayBlock => Volatile.Read(ref _latestInstall) > Applied;
+
     /// <summary>Continues from a snapshot on the disk. Only one thread may call this.</summary>
     public void GoOnFrom(LogPosition snapshot)
     {
@@ -85,7 +87,7 @@ internal sealed class ApplierActor(
                     standing.OnTick();
                     break;
                 case ApplierMessage.TakeSnapshot:
-                    snapshots.Take();
+                    snapshots.TakeAtOnce();
                     break;
                 case ApplierMessage.SnapshotWritten:
                     snapshots.TakeIfDue();

@@ -266,7 +266,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         SnapshotFiles files = _directory.Snapshots;
         IWorkScheduler disk = _directory.Options.Scheduler ?? _scheduler;
         var parts = new ReplicaParts { Peers = _peers };
-        parts.Taker = new SnapshotTaker(files, OnSnapshot, _logger, disk, Fail)
+        parts.Taker = new SnapshotTaker(files, OnSnapshot, time, _logger, disk, Fail)
         {
             LastZxid = restored.Header.Position.Index == 0 ? -1 : restored.Tree.LastZxid.Value,
         };

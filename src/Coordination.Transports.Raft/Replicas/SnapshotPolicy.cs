@@ -16,4 +16,27 @@ namespace Coordination.Transports.Raft.Replicas;
 /// The number of entries between two digests of the state: see <see cref="StateDigests"/>; 0 for no comparison.
 /// </param>
 internal sealed record SnapshotPolicy(
-    long Entries = 100_000, long Bytes = 64 << 20, int EntriesKept = 10_000, int EntriesPerDigest = 1_024);
+    long Entries = 100_000, long Bytes = 64 << 20, int EntriesKept = 10_000, int EntriesPerDigest = 1_024)
+{
+    // What a snapshot has of a znode besides its name and data.
+    private const int StatBytes = 48;
+
+    /// <summary>
+    /// The policy of a replica. The log of a large tree grows to half of the tree before the next snapshot. So
+    /// snapshots cost each write the same, however large the tree is (Raft thesis §5.1.3). A longer log would delay the
+    /// start.
+    /// </summary>
+    public static SnapshotPolicy Default { get; } = new() { ShareOfTree = 0.5 };
+
+    /// <summary>The least size of the new entries before a snapshot, as a share of the tree.</summary>
+    public double ShareOfTree { get; init; }
+
+    /// <summary>Returns the limits for a tree of this size.</summary>
+    /// <param name="znodes">The number of znodes.</param>
+    /// <param name="bytes">The size of their names and data, in bytes.</param>
+    public SnapshotPolicy For(int znodes, long bytes) => this with
+    {
+        Entries = Math.Max(Entries, (long)(ShareOfTree * znodes)),
+        Bytes = Math.Max(Bytes, (long)(ShareOfTree * (bytes + ((long)StatBytes * znodes)))),
+    };
+}

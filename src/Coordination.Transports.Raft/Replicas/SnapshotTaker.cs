@@ -8,12 +8,14 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <summary>Writes images of the tree to the disk, while the tree continues to change.</summary>
 /// <param name="files">The snapshots on the disk.</param>
 /// <param name="written">Called for each snapshot that is durable.</param>
+/// <param name="time">The clock.</param>
 /// <param name="logger">The logger for snapshots without room on the disk.</param>
 /// <param name="scheduler">The scheduler that runs the actor.</param>
 /// <param name="fail">Called if the actor throws an exception.</param>
 internal sealed partial class SnapshotTaker(
     SnapshotFiles files,
     Action<SnapshotHeader> written,
+    TimeProvider time,
     ILogger logger,
     IWorkScheduler scheduler,
     Action<Exception> fail)
@@ -23,6 +25,7 @@ internal sealed partial class SnapshotTaker(
     // on the disk.
     private const int MostMissed = 8;
 
+    private readonly SnapshotPace _pace = new(time);
     private volatile bool _isTaking;
     private long _lastZxid;
     private int _missed;
@@ -41,8 +44,12 @@ internal sealed partial class SnapshotTaker(
     public void Take(SnapshotHeader header, TreeImage image)
     {
         _isTaking = true;
+        _pace.IsHurried = false;
         Post((header, image));
     }
+
+    /// <summary>Writes the present snapshot without pauses.</summary>
+    public void Hurry() => _pace.IsHurried = true;
 
     protected override void On(List<(SnapshotHeader Header, TreeImage Image)> messages)
     {
@@ -73,9 +80,16 @@ internal sealed partial class SnapshotTaker(
     {
         using SnapshotFileWriter file = files.Create(header.Position);
         file.Write(header.ToBytes());
-        if (!file.TryWrite(image, () => IsOver))
+        _pace.Begin();
+        if (!file.TryWrite(image, IsOverAfterRest))
             return false;
         file.Commit();
         return true;
+    }
+
+    private bool IsOverAfterRest()
+    {
+        _pace.Rest();
+        return IsOver;
     }
 }

@@ -24,6 +24,7 @@ internal sealed class Snapshots(
 
     private readonly long _endOfStart = restored.LogEnd + 1;
     private Membership _members = restored.Header.Members;
+    private SnapshotPolicy _limits = policy.For(restored.Tree.ZnodeCount, restored.Tree.ContentBytes);
     private long _entries;
     private long _bytes;
     private double _share = Draw(random);
@@ -54,20 +55,15 @@ internal sealed class Snapshots(
     public void TakeIfDue()
     {
         double share = Applied.Index <= _endOfStart ? PatienceAtStart * _share : _share;
-        if (_entries >= policy.Entries * share || _bytes >= policy.Bytes * share)
+        if (_entries >= _limits.Entries * share || _bytes >= _limits.Bytes * share)
             Take();
     }
 
-    /// <summary>Takes a snapshot of the present state, unless one is being written or there is no state yet.</summary>
-    public void Take()
+    /// <summary>Takes a snapshot that another member or a full disk waits for.</summary>
+    public void TakeAtOnce()
     {
-        if (parts.Taker.IsTaking || Applied.Index == 0)
-            return;
-        parts.Receiver.TakeChecked(default); // If the log had all entries of a received one, nobody has taken it.
-        (_entries, _bytes, _share) = (0, 0, Draw(random));
-        LogPosition end = PlantedBugs.IsOn(PlantedBugs.SnapshotSaysLess)
-            ? Applied with { Index = Applied.Index - 1 } : Applied;
-        parts.Taker.Take(new SnapshotHeader(end, _members), ensemble.Capture());
+        Take();
+        parts.Taker.Hurry();
     }
 
     /// <summary>Returns a checked snapshot that came from the leader.</summary>
@@ -79,6 +75,25 @@ internal sealed class Snapshots(
     {
         (Applied, _members) = (header.Position, header.Members);
         (_entries, _bytes) = (0, 0);
+        _limits = policy.For(ensemble.ZnodeCount, ensemble.ContentBytes);
+    }
+
+    /// <summary>
+    /// Takes a snapshot of the present state, unless there is no state yet. If one is still being written, the log must
+    /// not grow much further, so that one is finished at full speed.
+    /// </summary>
+    private void Take()
+    {
+        if (parts.Taker.IsTaking)
+            parts.Taker.Hurry();
+        if (parts.Taker.IsTaking || Applied.Index == 0)
+            return;
+        _limits = policy.For(ensemble.ZnodeCount, ensemble.ContentBytes);
+        parts.Receiver.TakeChecked(default); // If the log had all entries of a received one, nobody has taken it.
+        (_entries, _bytes, _share) = (0, 0, Draw(random));
+        LogPosition end = PlantedBugs.IsOn(PlantedBugs.SnapshotSaysLess)
+            ? Applied with { Index = Applied.Index - 1 } : Applied;
+        parts.Taker.Take(new SnapshotHeader(end, _members), ensemble.Capture());
     }
 
     private static double Draw(Random random) => 0.75 + random.NextDouble() / 2;

@@ -114,12 +114,9 @@ internal sealed class SnapshotFiles(IStorage storage)
         storage.SyncDirectory(Directory);
     }
 
-    /// <summary>Deletes all snapshots that are older than this one.</summary>
-    public void DeleteBefore(LogPosition oldest)
-    {
-        foreach (LogPosition position in ListAll().Where(position => position.Index < oldest.Index))
-            storage.Delete(NameOf(position));
-    }
+    /// <summary>The names of the files of all snapshots that are older than this one.</summary>
+    public IEnumerable<string> NamesBefore(LogPosition oldest) =>
+        ListAll().Where(position => position.Index < oldest.Index).Select(NameOf);
 
     /// <summary>Deletes the unfinished files of a process that has stopped.</summary>
     public void DeleteUnfinished()

@@ -260,10 +260,20 @@ internal sealed class WriteAheadLog : IDisposable
         foreach (string file in _directory.Storage.List(SegmentName.Directory))
         {
             if (SegmentName.FirstBatch(file) <= _segments[0].LastBatch)
-                _directory.Storage.Delete($"{SegmentName.Directory}/{file}");
+                Delete($"{SegmentName.Directory}/{file}");
         }
 
-        _directory.Snapshots.DeleteBefore(_state.OlderSnapshot);
+        foreach (string snapshot in _directory.Snapshots.NamesBefore(_state.OlderSnapshot))
+            Delete(snapshot);
         return first > 0;
+    }
+
+    // Writes wait meanwhile. That is worth it only if the next segment needs the room.
+    private void Delete(string name)
+    {
+        if (Shortage is null)
+            _directory.Storage.DeleteWithoutWaiting(name);
+        else
+            _directory.Storage.Delete(name);
     }
 }

@@ -1,3 +1,4 @@
+using Coordination.Work;
 using Microsoft.Win32.SafeHandles;
 
 namespace Coordination.Transports.Raft.Storage;
@@ -49,6 +50,30 @@ internal sealed class DiskStorage(string root) : IStorage
         File.Delete(path);
         return true;
     });
+
+    // The system frees a deleted file when its last handle is closed.
+    public void DeleteWithoutWaiting(string name)
+    {
+        IStorageFile? held = null;
+        try
+        {
+            held = Open(name);
+        }
+        catch (StorageException)
+        {
+            // A file that cannot be opened may still be deleted.
+        }
+
+        try
+        {
+            Delete(name);
+        }
+        finally
+        {
+            if (held is not null)
+                WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(held.Dispose));
+        }
+    }
 
     public IReadOnlyList<string> List(string directory) => Do(directory, "listed", static path =>
     {

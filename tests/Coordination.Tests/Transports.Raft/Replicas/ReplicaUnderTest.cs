@@ -28,6 +28,9 @@ internal sealed class ReplicaUnderTest(Simulation simulation, byte id = 1, TimeP
     /// <summary>How often it compares its state with the others'; 0 for never.</summary>
     public int EntriesPerDigest { get; init; } = 16;
 
+    /// <summary>See <see cref="SnapshotPolicy.ShareOfTree"/>.</summary>
+    public double ShareOfTree { get; init; }
+
     /// <summary>The size of a file of its log.</summary>
     public int SegmentBytes { get; init; } = StorageWorld.SegmentBytes;
 
@@ -68,7 +71,10 @@ internal sealed class ReplicaUnderTest(Simulation simulation, byte id = 1, TimeP
             AppliesOn = AppliesOn,
             AllowReconfiguration = AllowsReconfiguration,
             SuperDigest = Credential.Super.Id.Id,
-            Snapshots = new SnapshotPolicy(Entries: 40, EntriesKept: 10, EntriesPerDigest: EntriesPerDigest),
+            Snapshots = new SnapshotPolicy(Entries: 40, EntriesKept: 10, EntriesPerDigest: EntriesPerDigest)
+            {
+                ShareOfTree = ShareOfTree,
+            },
         };
         var storage = new StorageOptions
         {

@@ -27,6 +27,18 @@ public sealed class DiskStorageTests : IDisposable
     }
 
     [Fact]
+    public void A_file_that_is_deleted_without_waiting_has_no_name_at_once()
+    {
+        _storage.CreateDirectory("log");
+        _storage.Create("log/old").Dispose();
+
+        _storage.DeleteWithoutWaiting("log/old");
+        _storage.DeleteWithoutWaiting("log/missing");
+
+        Assert.Empty(_storage.List("log"));
+    }
+
+    [Fact]
     public void A_directory_has_one_replica_at_a_time()
     {
         using (OpenMember(_storage))

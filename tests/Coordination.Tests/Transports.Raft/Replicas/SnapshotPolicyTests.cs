@@ -1,0 +1,46 @@
+using Coordination.Raft;
+using Coordination.Testing;
+using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Storage;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+public sealed class SnapshotPolicyTests
+{
+    [Theory]
+    [InlineData(0, 0, 100_000, 64 << 20)]
+    [InlineData(200_000, 20_000_000, 100_000, 64 << 20)]
+    [InlineData(1_000_000, 110_000_000, 500_000, 79_000_000)]
+    [InlineData(1_000, 1_000_000_000, 100_000, 500_024_000)]
+    [InlineData(int.MaxValue, 1L << 40, int.MaxValue / 2, 601_295_421_416)]
+    public void The_log_of_a_large_tree_grows_to_half_of_it(int znodes, long bytes, long entries, long logBytes)
+    {
+        SnapshotPolicy limits = SnapshotPolicy.Default.For(znodes, bytes);
+
+        Assert.Equal((entries, logBytes), (limits.Entries, limits.Bytes));
+    }
+
+    [Fact]
+    public Task A_replica_follows_its_tree_also_after_a_restart() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new ReplicaUnderTest(simulation) { ShareOfTree = 0.5 };
+        for (int start = 0; start < 2; start++)
+        {
+            await using RunningReplica replica = world.Start();
+            await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+                new ReplicaTransport(replica.Ensemble),
+                new CoordinationClientOptions
+                {
+                    TimeProvider = simulation.TimeProvider,
+                    Random = simulation.Random.Fork($"client {start}"),
+                });
+            for (int i = 0; i < (start == 0 ? 1_000 : 0); i++)
+                await client.CreateAsync($"/{i}");
+            for (int i = 0; i < 1_300 - (600 * start); i++)
+                await client.SetAsync("/0", new byte[1]);
+
+            IReadOnlyList<LogPosition> newest = new SnapshotFiles(world.Disk).List();
+            Assert.InRange(newest[0].Index - newest[1].Index, 375, 630);
+        }
+    });
+}

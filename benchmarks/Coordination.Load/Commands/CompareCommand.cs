@@ -53,6 +53,7 @@ internal static class CompareCommand
             new Bar(Figures.MedianUs, 1.0 / 3, IsMost: true)),
         new ClientComparison("client-get", Client(LoadOperation.Get), NotSlower, NotDearer),
         new ClientComparison("client-set", Client(LoadOperation.Set), NotSlower, NotDearer),
+        new ClientShareComparison("client-share", share: 0.5),
         new LockComparison("lock", locks: 1, NotSlower),
         new LockComparison("locks", locks: 100, new Bar(Figures.PerClientCore, 1.5)),
         new RelayComparison("relay", 0.7),

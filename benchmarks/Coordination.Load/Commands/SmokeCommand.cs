@@ -18,6 +18,7 @@ internal static class SmokeCommand
            select (client, new LoadPlan { Operation = operation, Connections = 4, Depth = 5, Znodes = 10 }),
         (GeneratorKind.Raw, new LoadPlan { Operation = LoadOperation.Mix, Connections = 4, Znodes = 10, Rate = 200 }),
         (GeneratorKind.Raw, new LoadPlan { Operation = LoadOperation.Sessions, Connections = 4, Rate = 200 }),
+        (GeneratorKind.Bare, new LoadPlan { Operation = LoadOperation.Get, Connections = 4, Znodes = 10 }),
     ];
 
     public static async Task<int> RunAsync(Flags flags)

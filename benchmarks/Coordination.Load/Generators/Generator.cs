@@ -16,6 +16,7 @@ internal static class Generator
         {
             GeneratorKind.Raw => await RawGenerator.RunAsync(server, plan),
             GeneratorKind.Ours => await OursGenerator.RunAsync(server, plan),
+            GeneratorKind.Bare => await BareGenerator.RunAsync(server, plan),
             _ => await JavaGenerator.RunAsync(server, plan),
         };
     }

@@ -9,6 +9,9 @@ internal enum GeneratorKind
     /// <summary>Our client, <see cref="CoordinationClient"/>.</summary>
     Ours,
 
+    /// <summary>The least asynchronous client: <see cref="BareClient"/>.</summary>
+    Bare,
+
     /// <summary>Apache ZooKeeper's client for Java.</summary>
     Java,
 }

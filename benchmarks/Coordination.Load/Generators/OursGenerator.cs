@@ -8,24 +8,13 @@ namespace Coordination.Load.Generators;
 /// Uses our client as an application does: one client per connection, each with a number of callers that wait for one
 /// answer at a time.
 /// </summary>
-internal sealed class OursGenerator
+internal sealed class OursGenerator(LoadPlan plan)
 {
     private static readonly ReadOptions Synced = new() { Consistency = ReadConsistency.Linearizable };
 
-    private readonly LoadPlan _plan;
-    private readonly LoadWindow _window;
-    private readonly ThreadLocal<LoadTally> _tallies;
-    private readonly byte[] _data;
-    private readonly ZPath[] _znodes;
-
-    private OursGenerator(LoadPlan plan)
-    {
-        _plan = plan;
-        _window = new LoadWindow(plan.WarmUp, plan.Measured);
-        _tallies = new ThreadLocal<LoadTally>(() => new LoadTally(_window), trackAllValues: true);
-        _data = new byte[plan.DataLength];
-        _znodes = [.. Enumerable.Range(0, plan.Znodes).Select(plan.Znode)];
-    }
+    private readonly byte[] _data = new byte[plan.DataLength];
+    private readonly ZPath[] _znodes = [.. Enumerable.Range(0, plan.Znodes).Select(plan.Znode)];
+    private long _created;
 
     public static async Task<LoadResult> RunAsync(LoadServer server, LoadPlan plan)
     {
@@ -38,7 +27,8 @@ internal sealed class OursGenerator
         {
             for (int i = 0; i < plan.Connections; i++)
                 clients.Add(await CoordinationClient.ConnectAsync(Generator.TransportTo(server.EndPoint)));
-            return await generator.RunAsync(server, clients);
+            return await Callers.RunAsync(
+                server, plan, (index, callers) => generator.CallAsync(clients[index], plan.Parent(index), callers));
         }
         finally
         {
@@ -46,61 +36,33 @@ internal sealed class OursGenerator
         }
     }
 
-    private async Task<LoadResult> RunAsync(LoadServer server, IReadOnlyList<CoordinationClient> clients)
+    // The calls are awaited right here. A method for each would allocate, and that would count as the client's cost.
+    private async Task CallAsync(CoordinationClient client, ZPath parent, Callers callers)
     {
-        var cpu = new CpuMeter(server.ProcessIds, Environment.ProcessId);
-        _window.Start();
-        IEnumerable<Task> callers =
-            from client in clients.Index()
-            from caller in Enumerable.Range(0, _plan.Depth)
-            select CallAsync(client.Item, _plan.Parent(client.Index), (client.Index * _plan.Depth) + caller);
-        await Task.WhenAll([cpu.MeasureAsync(_window), .. callers]);
-
-        var tally = new LoadTally(_window);
-        foreach (LoadTally part in _tallies.Values)
-            tally.Add(part);
-        return new LoadResult(_plan, tally, cpu);
-    }
-
-    private async Task CallAsync(CoordinationClient client, ZPath parent, int caller)
-    {
-        var random = new Random(caller);
-        for (int call = 0; !_window.IsOver; call++)
+        var random = new Random();
+        for (long sentAt = Stopwatch.GetTimestamp(); !callers.IsOverAt(sentAt);)
         {
-            long sentAt = Stopwatch.GetTimestamp();
+            ZPath znode = _znodes[random.Next(_znodes.Length)];
             try
             {
-                await CallOnceAsync(client, random, parent, (long)caller * int.MaxValue + call);
-                _tallies.Value!.Record(sentAt, Stopwatch.GetTimestamp()); // Not null: its factory makes one.
+                if (plan.Operation == LoadOperation.Create)
+                    await client.CreateAsync(parent / $"{Interlocked.Increment(ref _created):D18}", _data);
+                else if (plan.Operation == LoadOperation.Exists)
+                    await client.ExistsAsync(znode);
+                else if (IsSet(random))
+                    await client.SetAsync(znode, _data);
+                else
+                    await client.GetAsync(znode, plan.Operation == LoadOperation.SyncedGet ? Synced : null);
+                sentAt = callers.Record(sentAt);
             }
             catch (CoordinationException error)
             {
-                _tallies.Value!.Fail(error.Message); // As above.
+                callers.Fail(error.Message);
+                sentAt = Stopwatch.GetTimestamp();
             }
         }
     }
 
-    private async ValueTask CallOnceAsync(CoordinationClient client, Random random, ZPath parent, long name)
-    {
-        ZPath znode = _znodes[random.Next(_znodes.Length)];
-        switch (_plan.Operation)
-        {
-            case LoadOperation.Create:
-                await client.CreateAsync(parent / $"{name:D18}", _data);
-                break;
-            case LoadOperation.SyncedGet:
-                await client.GetAsync(znode, Synced);
-                break;
-            case LoadOperation.Exists:
-                await client.ExistsAsync(znode);
-                break;
-            case LoadOperation.Set:
-            case LoadOperation.Mix when random.Next(100) >= _plan.ReadPercent:
-                await client.SetAsync(znode, _data);
-                break;
-            default:
-                await client.GetAsync(znode);
-                break;
-        }
-    }
+    private bool IsSet(Random random) => plan.Operation == LoadOperation.Set
+        || (plan.Operation == LoadOperation.Mix && random.Next(100) >= plan.ReadPercent);
 }

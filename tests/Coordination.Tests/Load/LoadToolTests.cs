@@ -28,7 +28,7 @@ public sealed class LoadToolTests
             Tool, TestContext.Current.CancellationToken, "smoke", "--seconds", Seconds);
 
         Assert.Equal((0, ""), (run.ExitCode, run.Errors));
-        Assert.Equal(16, run.Lines.Count(line => line.EndsWith(" 0", StringComparison.Ordinal)));
+        Assert.Equal(17, run.Lines.Count(line => line.EndsWith(" 0", StringComparison.Ordinal)));
     }
 
     [Theory]

@@ -66,6 +66,15 @@ internal sealed class ClientCore
 
     public IWorkScheduler Scheduler { get; }
 
+    /// <summary>The scheduler for callers whose answer has come; inside the gate.</summary>
+    public IWorkScheduler Answered =>
+        field ??= Scheduler == WorkScheduler.ThreadPool ? new AnsweredCallers(Scheduler) : Scheduler;
+
+    /// <summary>
+    /// Whether a request is unanswered, so that none can be answered at once. Outside the gate it is only a hint.
+    /// </summary>
+    public bool AwaitsAnswers => _pipe.AwaitsAnswers;
+
     public Chroot? Chroot { get; }
 
     /// <summary>The log of the client, and of each recipe that has no other.</summary>
@@ -298,21 +307,24 @@ internal sealed class ClientCore
         }
     }
 
-    public void OnAnswer(ConnectionSink sink, int xid, in Answer<Response> answer)
+    public void OnAnswers(ConnectionSink sink, ReadOnlySpan<(int Xid, Answer<Response> Answer)> answers)
     {
         lock (_gate)
         {
-            if (!_current.Uses(sink) || _pipe.Answer(xid, answer, _hub.EventCount) is not { } call)
-                return; // The connection was left, or the answer came twice.
-            _hub.OnAnswered(call.SyncedPath);
             long now = Clock.GetTimestamp();
-            if (call is { IsOwn: true, Trace: { } trace }) // The calls of users tell their traces themselves.
+            foreach (ref readonly (int Xid, Answer<Response> Answer) one in answers)
             {
-                trace.Ended(call, answer.Code, now, Clock, Counters);
-                Scheduler.Post(trace);
-            }
+                if (!_current.Uses(sink) || _pipe.Answer(one.Xid, one.Answer, _hub.EventCount) is not { } call)
+                    continue; // The connection was left, or the answer came twice.
+                _hub.OnAnswered(call.SyncedPath);
+                if (call is { IsOwn: true, Trace: { } trace }) // The calls of users tell their traces themselves.
+                {
+                    trace.Ended(call, one.Answer.Code, now, Clock, Counters);
+                    Scheduler.Post(trace);
+                }
 
-            _driver.Answered(now, call, answer);
+                _driver.Answered(now, call, one.Answer);
+            }
         }
     }
 

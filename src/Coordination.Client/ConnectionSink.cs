@@ -10,7 +10,10 @@ internal sealed class ConnectionSink(ClientCore core) : IConnectionSink
 {
     public void OnConnected(in ConnectResponse answer) => core.OnConnected(this, answer);
 
-    public void OnAnswer(int xid, in Answer<Response> answer) => core.OnAnswer(this, xid, answer);
+    public void OnAnswer(int xid, in Answer<Response> answer) => core.OnAnswers(this, [(xid, answer)]);
+
+    void IConnectionSink.OnAnswers(ReadOnlySpan<(int Xid, Answer<Response> Answer)> answers) =>
+        core.OnAnswers(this, answers);
 
     public void OnEvent(WatchEvent change) => core.OnEvent(this, change);
 

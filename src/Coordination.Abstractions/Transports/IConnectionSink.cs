@@ -31,6 +31,13 @@ public interface IConnectionSink
     /// <param name="answer">The answer.</param>
     void OnAnswer(int xid, in Answer<Response> answer);
 
+    /// <summary>Several answers have come together. The default passes each to <see cref="OnAnswer"/>.</summary>
+    internal void OnAnswers(ReadOnlySpan<(int Xid, Answer<Response> Answer)> answers)
+    {
+        foreach ((int xid, Answer<Response> answer) in answers)
+            OnAnswer(xid, answer);
+    }
+
     /// <summary>A watch has fired. The path is that of the ensemble, and the client removes its chroot.</summary>
     void OnEvent(WatchEvent change);
 

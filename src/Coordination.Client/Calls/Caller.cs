@@ -42,7 +42,7 @@ internal sealed class Caller(ClientCore core)
             return ValueTask.FromCanceled<TOut>(cancellationToken);
         if (options is { Consistency: ReadConsistency.Linearizable })
             return ReadAfterSyncAsync(request, path, project, options, cancellationToken, arming);
-        if (arming is null && !Telemetry.ObservesRequests
+        if (arming is null && !core.AwaitsAnswers && !Telemetry.ObservesRequests
             && core.TryRead(in request, out Answer<R> answer, out long eventsBefore))
             return Complete(answer, path, project, eventsBefore);
         return Submit(request, path, project, options, cancellationToken, arming, dataLength: 0).Task;
@@ -72,7 +72,8 @@ internal sealed class Caller(ClientCore core)
             CheckDeadline(options);
         if (cancellationToken.IsCancellationRequested)
             return ValueTask.FromCanceled<TOut>(cancellationToken);
-        if (within is null && !Telemetry.ObservesRequests && core.TryWrite(in request, out Answer<R> answer))
+        if (within is null && !core.AwaitsAnswers && !Telemetry.ObservesRequests
+            && core.TryWrite(in request, out Answer<R> answer))
             return Complete(answer, path, project, eventsBefore: 0); // Only reads use the number of events.
         T owned = own is null ? request : own(request);
         return Submit(owned, path, project, options, cancellationToken, arming: null, dataLength, within).Task;

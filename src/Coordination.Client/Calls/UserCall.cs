@@ -180,7 +180,11 @@ internal sealed class UserCall<T, R, TOut> : Call, IValueTaskSource<TOut>, IThre
     private void EndTrace(ErrorCode? code) =>
         Trace?.Ended(this, code, _core.Clock.GetTimestamp(), _core.Clock, _core.Counters);
 
-    private void Post() => WaitingThread.For(_core.Scheduler, _waitingThread).Post(this);
+    private void Post()
+    {
+        bool isUsual = _error is null && _waitingThread == 0;
+        (isUsual ? _core.Answered : WaitingThread.For(_core.Scheduler, _waitingThread)).Post(this);
+    }
 
     private void OnDeadline() => _core.Withdraw(this, static call => call.End(CallEnd.DeadlinePassed));
 

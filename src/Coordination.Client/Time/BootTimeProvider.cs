@@ -24,11 +24,12 @@ internal sealed partial class BootTimeProvider : TimeProvider, ISystemTime
         int result = GetTime(BootTimeClock, out TimeSpec time);
         return result == 0
             ? (time.Seconds * NanosecondsPerSecond) + time.Nanoseconds
-            : throw new InvalidOperationException(
-                $"clock_gettime(CLOCK_BOOTTIME) failed with error {Marshal.GetLastPInvokeError()}.");
+            : throw new InvalidOperationException("The kernel does not have CLOCK_BOOTTIME.");
     }
 
-    [LibraryImport("libc", EntryPoint = "clock_gettime", SetLastError = true)]
+    // Each request reads the clock. The call never blocks, so the runtime need not prepare for a collection during it.
+    [LibraryImport("libc", EntryPoint = "clock_gettime")]
+    [SuppressGCTransition]
     private static partial int GetTime(int clock, out TimeSpec time);
 
     [StructLayout(LayoutKind.Sequential)]

@@ -13,6 +13,15 @@ namespace Coordination.Transports.Tcp.Client;
 /// <param name="limits">The limits for the content of an answer.</param>
 internal readonly struct AnswerIntake(WireDialect dialect, int maxAnswerBytes, ProtocolLimits limits)
 {
+    /// <summary>
+    /// The longest frame that is read, bytes. The limit for answers does not apply to events: an event that ended the
+    /// connection would come again on the next one.
+    /// </summary>
+    public int MaxFrameBytes => Math.Max(maxAnswerBytes, TcpTransport.LongestEventBytes);
+
+    public DecodeFault ReadEvent(ReadOnlySpan<byte> frame, out WatchEvent? change) =>
+        AnswerDecoder.ReadEvent(frame, limits, out change);
+
     /// <param name="frame">The frame, or only its header if the frame is longer than is accepted.</param>
     /// <param name="length">Length of the whole frame, bytes.</param>
     /// <param name="header">Its header.</param>

@@ -31,7 +31,6 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
     private ConnectResponse _greeting;
     private WireDialect _dialect;
     private PeerLimits _limits;
-    private AnswerIntake _answers;
     private CloseReason _why = CloseReason.Unreachable;
     private volatile bool _isOver;
 
@@ -88,9 +87,9 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
                 return;
             }
 
-            bool wasIdle = _asked.Count == 0;
+            bool isAlone = _asked.ComeOneByOne;
             Write(header, request);
-            if (!wasIdle)
+            if (!isAlone)
             {
                 _flush!.Post(); // Not null: it is there as long as the buffer.
                 return;
@@ -197,12 +196,7 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
         }
 
         OpenForRequests();
-        while (await ReceiveAsync().ConfigureAwait(false))
-        {
-            if (!TakeAnswers())
-                return;
-            _sink.OnBatchEnd();
-        }
+        await RelayAsync().ConfigureAwait(false);
     }
 
     private async Task DialAsync()
@@ -265,7 +259,6 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
         _limits = PeerLimits.OfClient(_limits, answer.Extension);
         _greeting = answer.Response with { MaxRequestBytes = _limits.MaxRequestBytes };
         _dialect = WireExtension.DialectOf(answer.Extension);
-        _answers = new AnswerIntake(_dialect, _limits.MaxAnswerBytes, _transport.Limits);
         return true;
     }
 
@@ -307,87 +300,25 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
         _asked.Refuse(entry, CallFailures.RequestTooLong(bytes, _limits.MaxRequestBytes), writer, _dialect);
     }
 
-    /// <summary>Passes every complete answer to the client; false if the connection cannot go on.</summary>
-    private bool TakeAnswers()
+    /// <summary>Passes answers and events to the client, until the connection ends.</summary>
+    private async Task RelayAsync()
     {
-        while (true)
+        var intake = new AnswerIntake(_dialect, _limits.MaxAnswerBytes, _transport.Limits);
+        var relay = new AnswerRelay(intake, _asked, _gate, _sink, () => _isOver);
+        Stream stream = _stream!; // Not null: it was dialled.
+        while (await stream.ReadAsync(_received.MakeRoom()).ConfigureAwait(false) is > 0 and var count)
         {
-            // The limit for answers does not apply to events: an event that ended the connection would come again on
-            // the next one.
-            switch (_received.TryTakeHead(
-                Math.Max(_limits.MaxAnswerBytes, TcpTransport.LongestEventBytes), ReplyHeader.Length,
-                out ReadOnlySpan<byte> frame, out int length))
+            _received.Add(count);
+            DecodeFault fault = relay.Take(_received);
+            _why = relay.Ending ?? _why;
+            if (fault != DecodeFault.None)
             {
-                case FrameStatus.NeedMore:
-                    return true;
-                case FrameStatus.Malformed:
-                    Log.Malformed(_transport.Logger, _host, DecodeFault.OverLimit);
-                    return false;
-                default:
-                    DecodeFault fault = TakeFrame(frame, length);
-                    if (fault == DecodeFault.None)
-                        break;
-                    Log.Malformed(_transport.Logger, _host, fault);
-                    return false;
-            }
-        }
-    }
-
-    /// <summary>
-    /// Passes one answer or event to the client. If an answer cannot be read, only its call ends, and the connection
-    /// goes on.
-    /// </summary>
-    /// <param name="frame">The frame, or only its header if it is longer than is accepted.</param>
-    /// <param name="length">Length of the whole frame, bytes.</param>
-    private DecodeFault TakeFrame(ReadOnlySpan<byte> frame, int length)
-    {
-        DecodeFault fault = AnswerDecoder.ReadHeader(frame, out ReplyHeader header);
-        if (fault != DecodeFault.None)
-            return fault;
-        if (header.Xid == SpecialXid.Notification)
-        {
-            fault = AnswerDecoder.ReadEvent(frame, _transport.Limits, out WatchEvent? change);
-            if (change is not null && !_isOver)
-                _sink.OnEvent(change);
-            return fault;
-        }
-
-        ClientConnectionRequests.Entry entry;
-        lock (_gate)
-        {
-            if (!_asked.TryTake(header.Xid, out entry))
-                return DecodeFault.UnexpectedAnswer;
-        }
-
-        if (!entry.IsOwn)
-            Tell(entry, _answers.Read(frame, length, header, entry.Asked));
-        TellRefused(header.Zxid);
-        return DecodeFault.None;
-    }
-
-    private void TellRefused(Zxid now)
-    {
-        while (true)
-        {
-            ClientConnectionRequests.Entry refused;
-            lock (_gate)
-            {
-                if (!_asked.TryTakeRefused(out refused))
-                    return;
+                Log.Malformed(_transport.Logger, _host, fault);
+                return;
             }
 
-            Tell(refused, new Answer<Response>(now, ErrorCode.BadArguments, refused.Refusal));
+            _sink.OnBatchEnd();
         }
-    }
-
-    private void Tell(in ClientConnectionRequests.Entry entry, in Answer<Response> answer)
-    {
-        if (entry.Asked.WireOp == OpCode.CloseSession)
-            _why = CloseReason.SessionClosed;
-        else if (entry.Asked.WireOp == OpCode.Auth && answer.Code == ErrorCode.AuthFailed)
-            _why = CloseReason.AuthFailed;
-        if (!_isOver)
-            _sink.OnAnswer(entry.Xid, answer);
     }
 
     private void Tell(in ConnectResponse answer)

@@ -14,8 +14,20 @@ internal sealed class ClientConnectionRequests
     private readonly Queue<Entry> _requests = new();
     private readonly Queue<Entry> _credentials = new();
 
+    // Whether no other request was unanswered when the last one was made.
+    private bool _wasAlone = true;
+
     /// <summary>Requests that are not answered, credentials not counted.</summary>
     public int Count => _requests.Count;
+
+    /// <summary>
+    /// Whether the next request will probably have no company: none is unanswered, and the last one had none. After a
+    /// burst its callers usually make the next one, and a send of its first request alone would double the sends.
+    /// </summary>
+    public bool ComeOneByOne => Count == 0 && _wasAlone;
+
+    /// <summary>Whether the oldest request was refused here.</summary>
+    public bool IsRefusedNext => _requests.TryPeek(out Entry next) && next.Refusal is not null;
 
     /// <summary>A request that was sent.</summary>
     /// <param name="Xid">The client's xid.</param>
@@ -26,6 +38,7 @@ internal sealed class ClientConnectionRequests
 
     public void Add(in Entry entry)
     {
+        _wasAlone = Count == 0;
         if (entry.Asked.WireOp == OpCode.Auth && entry.Refusal is null)
             _credentials.Enqueue(entry);
         else

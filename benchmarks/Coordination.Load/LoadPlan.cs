@@ -31,6 +31,9 @@ internal sealed record LoadPlan
     /// </summary>
     public int Rate { get; init; }
 
+    /// <summary>With a rate: the number of requests that are due at the same moment, on one connection.</summary>
+    public int Burst { get; init; } = 1;
+
     public TimeSpan WarmUp { get; init; } = TimeSpan.FromSeconds(2);
 
     public TimeSpan Measured { get; init; } = TimeSpan.FromSeconds(5);

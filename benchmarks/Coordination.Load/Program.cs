@@ -8,11 +8,12 @@ const string Usage = """
     run      one load:   --operation get|synced-get|set|exists|create|mix|sessions|events --client raw|ours|bare|java
                          --server ours|ours-durable|ours-cluster|ours-aot|ours-durable-aot|bare|bare-durable
                                   |zk|zk-memory|zk-cluster|etcd-cluster|ADDRESS:PORT[,…]
-                         --connections N --depth N --size BYTES --znodes N --read-percent N --rate N
+                         --connections N --depth N --size BYTES --znodes N --read-percent N --rate N --burst N
                          --warm-up SECONDS --seconds SECONDS --rounds N
     compare  ratios:     --only NAME[,…] --rounds N --seconds SECONDS --warm-up SECONDS --first-warm-up SECONDS
     churn    sessions:   --minutes N --rate N --every SECONDS --connections N --server …
     cache    a subtree:  --znodes N --rate N --seconds SECONDS --rounds N --server …
+    growth   costs:      --seconds SECONDS --columns N
     smoke    each load on a server of ours: --seconds SECONDS
     where ZooKeeper is:  --zk-data DIR --zk-memory-data DIR --zk-java "-Xmx1g …"
     ours as native code: --aot-server FILE
@@ -49,6 +50,7 @@ try
         "compare" => await CompareCommand.RunAsync(flags),
         "churn" => await ChurnCommand.RunAsync(flags),
         "cache" => await CacheCommand.RunAsync(flags),
+        "growth" => await GrowthCommand.RunAsync(flags),
         "smoke" => await SmokeCommand.RunAsync(flags),
         _ => throw new UsageException($"{args[0]} is no command.{Environment.NewLine}{Usage}"),
     };

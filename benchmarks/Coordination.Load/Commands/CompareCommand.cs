@@ -23,10 +23,22 @@ internal static class CompareCommand
 
     private static readonly IComparison[] All =
     [
-        new LoadComparison("get", new LoadPlan { Operation = LoadOperation.Get }, Threefold, SixfoldPerCore),
-        new LoadComparison("set", new LoadPlan { Operation = LoadOperation.Set }, Threefold, SixfoldPerCore),
+        new LoadComparison("get", new LoadPlan { Operation = LoadOperation.Get }, Threefold, SixfoldPerCore)
+        {
+            ShareOfBare = 0.75,
+        },
+        new LoadComparison("set", new LoadPlan { Operation = LoadOperation.Set }, Threefold, SixfoldPerCore)
+        {
+            ShareOfBare = 0.45,
+        },
         new LoadComparison("mix", new LoadPlan { Operation = LoadOperation.Mix }, Threefold, SixfoldPerCore),
-        new LoadComparison("create", new LoadPlan { Operation = LoadOperation.Create }, FivefoldThroughput),
+        new LoadComparison("create", new LoadPlan { Operation = LoadOperation.Create }, FivefoldThroughput)
+        {
+            ShareOfBare = 0.35,
+        },
+        new BusyComparison("busy-get", LoadOperation.Get, mostUs: 1_000),
+        new BusyComparison("busy-set", LoadOperation.Set, mostUs: 1_000),
+        new BusyComparison("busy-create", LoadOperation.Create, mostUs: 1_000),
         new LoadComparison("one-get", One(LoadOperation.Get), NotSlower),
         new LoadComparison("one-set", One(LoadOperation.Set), NotSlower),
         new LoadComparison("durable-set", new LoadPlan { Operation = LoadOperation.Set }, Threefold)

@@ -20,6 +20,7 @@ internal static class RunCommand
             Znodes = flags.Number("--znodes", defaults.Znodes),
             ReadPercent = flags.Number("--read-percent", defaults.ReadPercent),
             Rate = flags.Number("--rate", 0),
+            Burst = Math.Max(1, flags.Number("--burst", defaults.Burst)),
             WarmUp = flags.Seconds("--warm-up", defaults.WarmUp.TotalSeconds),
             Measured = flags.Seconds("--seconds", defaults.Measured.TotalSeconds),
         };

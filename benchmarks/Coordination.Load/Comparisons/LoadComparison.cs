@@ -8,10 +8,12 @@ namespace Coordination.Load.Comparisons;
 /// <summary>
 /// Runs the same load from the same client on our server, on ZooKeeper and on a bare server, in turn. If the load
 /// writes and our server stores nothing, ZooKeeper has two turns: with its data on disk and in memory. The bare server
-/// shows the limit of this machine's sockets. Our share of its figures is printed, and no bar is set for it.
+/// shows the limit of this machine's sockets. Our share of its figures is printed.
 /// </summary>
 internal sealed class LoadComparison(string name, LoadPlan plan, params Bar[] bars) : IComparison
 {
+    private const double MostP99Us = 3_000;
+
     private static readonly string[] Shares = [Figures.Throughput, Figures.PerServerCore, Figures.P99Us];
 
     public string Name => name;
@@ -21,6 +23,12 @@ internal sealed class LoadComparison(string name, LoadPlan plan, params Bar[] ba
 
     /// <summary>The kind of our server; by default the one without storage.</summary>
     public ServerKind Ours { get; init; } = ServerKind.Ours;
+
+    /// <summary>
+    /// The least share of the bare server's throughput, also per core of the server; null for no bar. With it, the p99
+    /// has a bar too.
+    /// </summary>
+    public double? ShareOfBare { get; init; }
 
     private bool Writes => plan.Operation is not (LoadOperation.Get or LoadOperation.Exists);
 
@@ -64,11 +72,19 @@ internal sealed class LoadComparison(string name, LoadPlan plan, params Bar[] ba
                 Figures.Add(board, server.Name, await RunOnceAsync(context, name, server, measured));
         }
 
-        bool areMet = bars.Select(bar => board.Judge(bar, context.Report)).ToArray().All(isMet => isMet);
-        foreach (string figure in Shares)
+        Bar[] all = [.. bars, .. BarsBeside(servers[^1].Name)];
+        bool areMet = all.Select(bar => board.Judge(bar, context.Report)).ToArray().All(isMet => isMet);
+        foreach (string figure in ShareOfBare is null ? Shares : [Figures.P99Us])
             board.ShowShare(figure, servers[^1].Name, context.Report);
         return areMet;
     }
+
+    private Bar[] BarsBeside(string bare) => ShareOfBare is not { } share ? [] :
+    [
+        new(Figures.Throughput, share) { With = bare },
+        new(Figures.PerServerCore, share) { With = bare },
+        new(Figures.P99Us, MostP99Us, IsMost: true) { IsAbsolute = true },
+    ];
 
     private static async Task<LoadResult> RunOnceAsync(
         ComparisonContext context, string scenario, LoadServer server, LoadPlan plan)

@@ -1,9 +1,10 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 
 namespace Coordination.Load.Measuring;
 
 /// <summary>Reads the kernel's figures of a process (proc(5)).</summary>
-internal static class ProcessFigures
+internal static partial class ProcessFigures
 {
     /// <summary>USER_HZ, the unit of CPU time on every Linux architecture that .NET supports.</summary>
     private const double TicksPerSecond = 100;
@@ -15,6 +16,12 @@ internal static class ProcessFigures
         long ticks = Number(fields[11]) + Number(fields[12]); // utime and stime
         return TimeSpan.FromSeconds(ticks / TicksPerSecond);
     }
+
+    /// <summary>The same from the process's clock, which is not rounded to hundredths of a second.</summary>
+    public static TimeSpan ExactCpuOf(int processId) =>
+        GetClock(processId, out int clock) == 0 && GetTime(clock, out TimeSpec time) == 0
+            ? TimeSpan.FromSeconds(time.Seconds) + TimeSpan.FromTicks(time.Nanoseconds / TimeSpan.NanosecondsPerTick)
+            : throw new InvalidOperationException($"Process {processId} has ended.");
 
     public static int ThreadsOf(int processId) => (int)Number(StatOf(processId)[17]);
 
@@ -37,4 +44,14 @@ internal static class ProcessFigures
     }
 
     private static long Number(string text) => long.Parse(text.Trim(), NumberStyles.None, CultureInfo.InvariantCulture);
+
+    [LibraryImport("libc", EntryPoint = "clock_getcpuclockid")]
+    private static partial int GetClock(int processId, out int clock);
+
+    [LibraryImport("libc", EntryPoint = "clock_gettime")]
+    private static partial int GetTime(int clock, out TimeSpec time);
+
+    /// <summary>struct timespec.</summary>
+    [StructLayout(LayoutKind.Sequential)]
+    private readonly record struct TimeSpec(long Seconds, long Nanoseconds);
 }

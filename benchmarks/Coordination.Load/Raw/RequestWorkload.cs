@@ -19,9 +19,11 @@ internal sealed class RequestWorkload(IReadOnlyList<IPEndPoint> servers, LoadPla
     private readonly int _answerBytes = AnswerBytesOf(plan);
     private RawLoop? _loop;
     private long _started;
-    private long _issued;
+    private long _bursts;
 
-    public TimeSpan? Tick => plan.Rate > 0 ? TimeSpan.FromMicroseconds(200) : null;
+    // A request waits for the next tick, and this wait counts as latency. Single requests need the longer tick to leave
+    // together.
+    public TimeSpan? Tick => plan.Rate > 0 ? TimeSpan.FromMicroseconds(plan.Burst > 1 ? 20 : 200) : null;
 
     public void Start(RawLoop loop)
     {
@@ -59,16 +61,18 @@ internal sealed class RequestWorkload(IReadOnlyList<IPEndPoint> servers, LoadPla
 
     public void OnTick(long now)
     {
-        long due = (long)((double)(now - _started) / Stopwatch.Frequency * plan.Rate);
-        for (; _issued < due; _issued++)
+        double ticksPerBurst = (double)Stopwatch.Frequency * plan.Burst / plan.Rate;
+        long due = (long)((now - _started) / ticksPerBurst);
+        long first = _bursts;
+        for (; _bursts < due; _bursts++)
         {
-            int one = (int)(_issued % _connections.Length);
-            long dueAt = _started + (long)((double)(_issued + 1) / plan.Rate * Stopwatch.Frequency);
-            AskOne(_connections[one], dueAt);
+            long dueAt = _started + (long)((_bursts + 1) * ticksPerBurst);
+            for (int i = 0; i < plan.Burst; i++)
+                AskOne(_connections[_bursts % _connections.Length], dueAt);
         }
 
-        foreach (RawConnection connection in _connections)
-            _loop!.Send(connection); // Not null: it has started.
+        for (long burst = Math.Max(first, due - _connections.Length); burst < due; burst++)
+            _loop!.Send(_connections[burst % _connections.Length]); // Not null: it has started.
     }
 
     private void Ask(RawConnection connection, int count, long now)

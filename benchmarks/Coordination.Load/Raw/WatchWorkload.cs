@@ -105,15 +105,7 @@ internal sealed class WatchWorkload : IRawWorkload
 
     private static void Confirm(RawConnection watcher)
     {
-        ReadOnlySpan<byte> frame;
-        while (!watcher.TryTake(out frame))
-        {
-            watcher.Socket.WaitToReceive(TimeSpan.FromSeconds(10));
-            if (!watcher.Receive())
-                throw new IOException("The server ended the connection.");
-        }
-
-        AnswerDecoder.ReadHeader(frame, out ReplyHeader header);
+        AnswerDecoder.ReadHeader(watcher.AwaitFrame(), out ReplyHeader header);
         if (!watcher.TryMatch(header, out _) || header.Code != ErrorCode.Ok)
             throw new IOException($"The watch was answered by {header.Code}.");
     }

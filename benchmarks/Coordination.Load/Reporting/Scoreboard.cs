@@ -8,7 +8,8 @@ namespace Coordination.Load.Reporting;
 /// </summary>
 /// <param name="comparison">The comparison's name.</param>
 /// <param name="ours">The contestant that is compared with the others.</param>
-/// <param name="best">A contestant that only shows the highest possible figure; null for none.</param>
+/// <param name="best">A contestant that shows the highest possible figure; null for none. Only a bar that names it is
+/// set against it.</param>
 internal sealed class Scoreboard(string comparison, string ours, string? best = null)
 {
     private readonly Dictionary<(string Figure, string Contestant), List<double>> _values = [];
@@ -30,7 +31,8 @@ internal sealed class Scoreboard(string comparison, string ours, string? best = 
             return JudgeAlone(bar, Median(own), report);
         foreach (((string figure, string other), List<double> theirs) in _values)
         {
-            if (figure != bar.Figure || other == ours || other == best || (bar.With ?? other) != other)
+            bool isRival = bar.With is null ? other != ours && other != best : other == bar.With;
+            if (figure != bar.Figure || !isRival)
                 continue;
             double ratio = Median(own) / Median(theirs);
             isMet &= bar.IsMetBy(ratio);
@@ -67,7 +69,7 @@ internal sealed class Scoreboard(string comparison, string ours, string? best = 
     {
         string sign = bar.IsMost ? "≤" : "≥";
         string verdict = bar.IsMetBy(ratio) ? "met" : "MISSED";
-        if (best is not null)
+        if (best is not null && other != best)
         {
             double reachable = Median(_values[(bar.Figure, best)]) / Median(theirs);
             verdict += FormattableString.Invariant($"; {best}: {reachable:0.00}");

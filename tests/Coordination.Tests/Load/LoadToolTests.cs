@@ -84,6 +84,19 @@ public sealed class LoadToolTests
     }
 
     [Theory]
+    [InlineData("growth --columns 2 --seconds 0.01", "  a set that fires one ")]
+    [InlineData("compare --only busy-set --rounds 1 --seconds 0.3 --warm-up 0.1 --first-warm-up 0.4", "busy-set: p99")]
+    public async Task Costs_and_latencies_are_measured(string commandLine, string line)
+    {
+        TestScale.SkipIfQuick();
+        SampleRun run = await SampleRun.OfBenchmarkAsync(
+            Tool, TestContext.Current.CancellationToken, commandLine.Split(' '));
+
+        Assert.Equal("", run.Errors);
+        Assert.Contains(run.Lines, one => one.StartsWith(line, StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData("pool", "pool: per second: ours in memory ")]
     [InlineData("pool-packing", "pool-packing: requests placed, ‰: pool ")]
     public async Task Resource_pools_are_measured(string comparison, string verdict)

@@ -1,14 +1,16 @@
 using System.Net.Sockets;
 using System.Threading.Tasks.Sources;
+using Coordination.Transports.Tcp.Client.Polling;
 using Coordination.Work;
 
 namespace Coordination.Transports.Tcp.Client;
 
 /// <summary>
 /// A client's socket as a stream that needs no particular thread. While it connects, it blocks the thread that connects
-/// it. After <see cref="Serve"/>, a waiting read is completed by the first thread that looks for data: a thread of the
-/// pool that the data has woken, or the library's own thread if the pool is full. The code that awaits the read, such
-/// as TLS and the connection's loop, continues on that thread before another one may look.
+/// it. After <see cref="Serve"/>, a waiting read is completed by the first thread that looks for data: the
+/// <see cref="ArrivalPoller"/>, a thread of the pool that the data has woken, or the library's own thread if the pool
+/// is full. The code that awaits the read, such as TLS and the connection's loop, continues on that thread before
+/// another one may look.
 /// </summary>
 internal sealed class ClientSocket : Stream, IValueTaskSource<int>, IThreadPoolWorkItem
 {
@@ -18,7 +20,10 @@ internal sealed class ClientSocket : Stream, IValueTaskSource<int>, IThreadPoolW
     /// </summary>
     private const int MostReads = 64;
 
+    private static long _lastKey;
+
     private readonly Socket _socket;
+    private readonly ArrivalPoller? _poller;
     private readonly SocketAsyncEventArgs _arrival = new(true); // Without the execution context.
     private readonly Lock _reading = new();
 
@@ -34,12 +39,23 @@ internal sealed class ClientSocket : Stream, IValueTaskSource<int>, IThreadPoolW
     private bool _isDrained;
     private bool _isWatched;
 
-    public ClientSocket(Socket socket)
+    // Whether the poller watches the socket; null before the first wait. And whether the connection has ended: the
+    // poller reports that only once, perhaps together with the last bytes.
+    private bool? _isPolled;
+    private volatile bool _hasEnded;
+
+    /// <param name="socket">The connected socket.</param>
+    /// <param name="poller">Reports arrivals; null to let .NET wait for them.</param>
+    public ClientSocket(Socket socket, ArrivalPoller? poller = null)
     {
         _socket = socket;
+        _poller = poller;
         _arrival.Completed += (_, _) => OnArrival();
         _arrival.SetBuffer(Memory<byte>.Empty);
     }
+
+    /// <summary>Its key in the poller.</summary>
+    public long Key { get; } = Interlocked.Increment(ref _lastKey);
 
     public override bool CanRead => true;
 
@@ -94,6 +110,14 @@ internal sealed class ClientSocket : Stream, IValueTaskSource<int>, IThreadPoolW
         {
             _reading.Exit();
         }
+    }
+
+    /// <summary>The poller has seen data arrive, or the connection end.</summary>
+    public void OnPolled(bool hasEnded)
+    {
+        if (hasEnded)
+            _hasEnded = true;
+        OnArrival();
     }
 
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
@@ -176,6 +200,14 @@ internal sealed class ClientSocket : Stream, IValueTaskSource<int>, IThreadPoolW
 
         _socket.Dispose();
         _arrival.Dispose();
+        if (_poller is not null)
+        {
+            // The poller hears nothing of a closed socket, but a waiting read must end.
+            _poller.Forget(this);
+            _hasEnded = true;
+            WorkScheduler.ThreadPool.Post(this);
+        }
+
         base.Dispose(disposing);
     }
 
@@ -228,19 +260,21 @@ internal sealed class ClientSocket : Stream, IValueTaskSource<int>, IThreadPoolW
     private bool HasArrived()
     {
         _isDrained = false;
-        _isWatched = true;
+        _isPolled ??= _poller?.TryWatch(this, _socket) ?? false;
+        _isWatched = _isPolled.Value ? !_hasEnded : TryAwaitArrival();
+        return !_isWatched;
+    }
+
+    private bool TryAwaitArrival()
+    {
         try
         {
-            if (_socket.ReceiveAsync(_arrival))
-                return false;
+            return _socket.ReceiveAsync(_arrival);
         }
         catch (ObjectDisposedException)
         {
-            // The next read reports that.
+            return false; // The next read reports that.
         }
-
-        _isWatched = false;
-        return true;
     }
 
     private void PumpOnPool()

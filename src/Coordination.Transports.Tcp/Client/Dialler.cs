@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using Coordination.Transports.Tcp.Client.Polling;
 using Coordination.Transports.Tcp.Tls;
 using Coordination.Work;
 
@@ -58,7 +59,7 @@ internal static class Dialler
         Socket socket, IPEndPoint endPoint, TlsClientOptions? tls, string host)
     {
         socket.Connect(endPoint);
-        var plain = new ClientSocket(socket);
+        var plain = new ClientSocket(socket, ArrivalPoller.Find());
         if (tls is null)
             return new DialledServer(plain, plain);
         var secure = new SslStream(plain, leaveInnerStreamOpen: false);

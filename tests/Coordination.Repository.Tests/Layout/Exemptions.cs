@@ -13,6 +13,7 @@ internal static class Exemptions
         "src/Coordination.Testing/Contracts/Cases/.editorconfig [*.cs] CA2007",
         "src/Coordination.Testing/Execution/.editorconfig [*.cs] RS0030",
         "src/Coordination.Testing/UserCode/.editorconfig [*.cs] RS0030",
+        "src/Coordination.Transports.Tcp/Client/Polling/.editorconfig [*.cs] RS0030",
         "src/Coordination.Transports.Tcp/Server/Polling/.editorconfig [*.cs] RS0030",
     ];
 

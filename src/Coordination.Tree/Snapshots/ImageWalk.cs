@@ -14,7 +14,7 @@ internal sealed class ImageWalk
     private readonly TreeImage _image;
     private readonly int[] _firstChild;
     private readonly int[] _nextSibling;
-    private readonly Comparison<int> _byName;
+    private readonly Comparison<int> _lastNameFirst;
 
     // The remaining siblings at each depth, with the next one last.
     private readonly Stack<Stack<int>> _waiting = [];
@@ -22,7 +22,7 @@ internal sealed class ImageWalk
     public ImageWalk(TreeImage image)
     {
         _image = image;
-        _byName = (left, right) => Znode.CompareNames(this[left], this[right]);
+        _lastNameFirst = (left, right) => Znode.CompareNames(this[right], this[left]);
         _firstChild = new int[image.SlotCount];
         _nextSibling = new int[image.SlotCount];
         _firstChild.AsSpan().Fill(None);
@@ -65,8 +65,20 @@ internal sealed class ImageWalk
         var children = new List<int>();
         for (int child = _firstChild[parent]; child != None; child = _nextSibling[child])
             children.Add(child);
-        children.Sort(_byName);
-        children.Reverse();
+        // The list begins with the highest slot. Sequential znodes, and those of a snapshot, are thus in order already.
+        if (!IsSorted(children))
+            children.Sort(_lastNameFirst);
         return new Stack<int>(children);
+    }
+
+    private bool IsSorted(List<int> slots)
+    {
+        for (int i = 1; i < slots.Count; i++)
+        {
+            if (_lastNameFirst(slots[i - 1], slots[i]) > 0)
+                return false;
+        }
+
+        return true;
     }
 }

@@ -85,17 +85,21 @@ public sealed class SnapshotWriter
         // This depends on the state of the znode, not on its extension, so that all replicas write the same.
         bool isPlain = znode.Kind == ZnodeKind.Persistent && znode.Creates == 0 && znode.Aversion == 0
             && znode.Pzxid == znode.Czxid;
+        ref readonly ZnodeHeader header = ref znode.Fields;
         _records.Byte(SnapshotFormat.ZnodeRecord);
         _records.Number(depth);
-        _records.Text(znode.NameText);
-        _records.Flag(znode.HasNoData);
+        if (znode.HasAsciiName)
+            _records.Bytes(znode.Name);
+        else
+            _records.Text(znode.NameText);
+        _records.Flag(header.HasNoData);
         _records.Bytes(znode.DataSpan);
-        _records.Int64(znode.Czxid);
-        _records.Int64(znode.Mzxid);
-        _records.Int64(znode.CtimeMs);
-        _records.Int64(znode.MtimeMs);
-        _records.Number(znode.Version);
-        WriteAcl(znode.AclId);
+        _records.Int64(header.Czxid);
+        _records.Int64(header.Mzxid);
+        _records.Int64(header.CtimeMs);
+        _records.Int64(header.MtimeMs);
+        _records.Number(header.Version);
+        WriteAcl(header.AclId);
         _records.Flag(!isPlain);
         if (isPlain)
             return;

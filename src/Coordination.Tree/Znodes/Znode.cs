@@ -67,6 +67,9 @@ internal readonly struct Znode
     /// <summary>The rare fields of any znode. Pass a changed copy to <see cref="With"/>.</summary>
     public ZnodeExtension Extended => Extension ?? new ZnodeExtension { Pzxid = Czxid };
 
+    /// <summary>The fields that every znode has, for a caller that needs several of them.</summary>
+    public ref readonly ZnodeHeader Fields => ref Header;
+
     public ulong PathHash => Header.PathHash;
 
     public long Czxid => Header.Czxid;
@@ -126,6 +129,11 @@ internal readonly struct Znode
         }
     }
 
+    public bool HasAsciiName => Header.HasAsciiName;
+
+    /// <summary>The name as it is stored: in ASCII or in UTF-16.</summary>
+    public ReadOnlySpan<byte> Name => new(Bytes, _offset + ZnodeHeader.Bytes, Header.NameBytes);
+
     public int NameLength => Header.NameLength;
 
     public string NameText =>
@@ -149,10 +157,6 @@ internal readonly struct Znode
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         get => ref Unsafe.As<byte, ZnodeHeader>(ref Bytes[_offset]);
     }
-
-    private bool HasAsciiName => Header.HasAsciiName;
-
-    private ReadOnlySpan<byte> Name => new(Bytes, _offset + ZnodeHeader.Bytes, Header.NameBytes);
 
     /// <summary>Whether both refer to the same record. Their extensions may differ.</summary>
     public bool HasRecordOf(Znode other) => _offset == other._offset && Bytes == other.Bytes;

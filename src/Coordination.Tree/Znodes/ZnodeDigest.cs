@@ -36,10 +36,11 @@ internal sealed class ZnodeDigest(AclTable acls)
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static UInt128 DataOf(Znode znode)
     {
-        var hash = new Hash128(znode.PathHash ^ DataTerm);
+        ref readonly ZnodeHeader header = ref znode.Fields;
+        var hash = new Hash128(header.PathHash ^ DataTerm);
         hash.Add(znode.DataSpan);
-        hash.Add(znode.Mzxid, znode.MtimeMs);
-        hash.Add(znode.Version, znode.HasNoData ? 0 : (long)DataTerm);
+        hash.Add(header.Mzxid, header.MtimeMs);
+        hash.Add(header.Version, header.HasNoData ? 0 : (long)DataTerm);
         return hash.Value;
     }
 
@@ -50,21 +51,22 @@ internal sealed class ZnodeDigest(AclTable acls)
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static UInt128 ChildrenOf(Znode znode)
     {
-        if (znode.Creates == 0 && znode.Pzxid == znode.Czxid)
+        if (znode.Extension is not { } extension || (extension.Creates == 0 && extension.Pzxid == znode.Czxid))
             return 0;
 
         var hash = new Hash128(znode.PathHash ^ ChildrenTerm);
-        hash.Add(znode.Pzxid, znode.Creates);
+        hash.Add(extension.Pzxid, extension.Creates);
         return hash.Value;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private UInt128 IdentityOf(Znode znode)
     {
-        var hash = new Hash128(znode.PathHash ^ IdentityTerm);
-        hash.Add(znode.Czxid, znode.CtimeMs);
+        ref readonly ZnodeHeader header = ref znode.Fields;
+        var hash = new Hash128(header.PathHash ^ IdentityTerm);
+        hash.Add(header.Czxid, header.CtimeMs);
         hash.Add(znode.Owner, ((long)znode.Kind << 32) | (uint)znode.Aversion);
-        hash.Add(acls.HashOf(znode.AclId), IdentityTerm);
+        hash.Add(acls.HashOf(header.AclId), IdentityTerm);
         return hash.Value;
     }
 }

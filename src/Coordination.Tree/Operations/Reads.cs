@@ -29,7 +29,7 @@ internal static class Reads
         TreeState tree, Identities caller, in GetDataRequest request, out GetDataResponse? answer)
     {
         ErrorCode code = Find(tree, caller, request.Path, Permissions.Read, out Znode znode);
-        answer = znode.IsNone ? null : new GetDataResponse(tree.Store.DataOf(znode), znode.Stat);
+        answer = znode.IsNone ? null : tree.Store.AnswerGet(znode);
         return code;
     }
 

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Coordination.Requests;
 
 namespace Coordination.Tree.Znodes;
 
@@ -9,18 +10,25 @@ namespace Coordination.Tree.Znodes;
 /// <para>The hash of a path determines its only possible entry. An entry always has a used slot and the current znode
 /// in it. The path of a znode never changes while it has its slot. So a change of a slot updates the entry by the
 /// znode's hash.</para>
+/// <para>The entry of a hot znode also keeps its path and the answer to a get. A search then reads none of the
+/// ancestors, and a get copies nothing. Other entries keep no young object, or reads from all over a large tree would
+/// make the garbage collector move most of their answers.</para>
 /// </remarks>
 internal sealed class PathCache
 {
+    /// <summary>A znode with a longer path never becomes hot. This limits the memory of the paths.</summary>
+    public const int LongestHotPath = 256;
+
     private const int LeastEntries = 64;
 
-    /// <summary>2 MB.</summary>
+    /// <summary>2.5 MB.</summary>
     private const int MostEntries = 1 << 16;
 
     /// <summary>With this many, about nine of ten reads of a small tree find their znode here.</summary>
     private const int EntriesPerZnode = 4;
 
-    private static readonly byte[] KeepNextCopy = [];
+    /// <summary>A znode that has displaced another one is hot from this use on. Others are hot at once.</summary>
+    private const int UsesUntilHot = 4;
 
     private Entry[] _entries = new Entry[LeastEntries];
 
@@ -28,11 +36,14 @@ internal sealed class PathCache
     /// Returns a znode whose path very likely has this hash, with its slot; null if the cache has none. Different paths
     /// can have the same hash, so compare the path.
     /// </summary>
+    /// <param name="pathHash">The hash.</param>
+    /// <param name="slot">The slot of the znode.</param>
+    /// <param name="hotPath">The path of the znode; null if it is not hot.</param>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Znode? Find(ulong pathHash, out int slot)
+    public Znode? Find(ulong pathHash, out int slot, out string? hotPath)
     {
         ref Entry entry = ref EntryOf(pathHash);
-        slot = entry.Slot;
+        (slot, hotPath) = (entry.Slot, entry.Path);
         return entry.Tag == TagOf(pathHash) && !entry.Znode.IsNone ? entry.Znode : null;
     }
 
@@ -40,25 +51,33 @@ internal sealed class PathCache
     public void Add(Znode znode, int slot)
     {
         ref Entry entry = ref EntryOf(znode.PathHash);
-        entry = new Entry(znode, slot, TagOf(znode.PathHash), Copy: entry.Znode.IsNone ? KeepNextCopy : null);
+        short usesLeft = (short)(entry.Znode.IsNone ? 1 : UsesUntilHot);
+        entry = new Entry { Znode = znode, Slot = slot, Tag = TagOf(znode.PathHash), UsesLeft = usesLeft };
     }
 
-    /// <summary>Returns a copy of a znode's data. A znode that is read again and again is not copied anew.</summary>
-    /// <remarks>
-    /// If the znode has displaced another one, only its second copy is kept. Otherwise reads from all over a large tree
-    /// would make most copies survive a garbage collection.
-    /// </remarks>
-    public byte[] CopyDataOf(Znode znode)
+    /// <summary>Counts a use of the znode that was just found or added, and that is not hot.</summary>
+    public void CountUse(Znode znode, string path)
     {
         ref Entry entry = ref EntryOf(znode.PathHash);
-        bool isCached = !entry.Znode.IsNone && entry.Slot == znode.Slot;
-        if (isCached && entry.Copy is { Length: > 0 } kept)
-            return kept;
+        if (path.Length <= LongestHotPath && --entry.UsesLeft == 0)
+            entry.Path = path;
+    }
 
-        byte[] copy = znode.DataSpan.ToArray();
-        if (isCached)
-            entry.Copy = entry.Copy is null ? KeepNextCopy : copy;
-        return copy;
+    /// <summary>Returns the kept answer to a get of a znode; null if there is none.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public GetDataResponse? FindAnswer(Znode znode)
+    {
+        ref Entry entry = ref EntryOf(znode.PathHash);
+        return entry.Slot == znode.Slot ? entry.Answer : null;
+    }
+
+    /// <summary>Keeps the answer to a get until the record is replaced, if the znode is hot.</summary>
+    public void KeepAnswer(Znode znode, GetDataResponse answer)
+    {
+        // The stat of a parent changes without a new record.
+        ref Entry entry = ref EntryOf(znode.PathHash);
+        if (entry.Path is not null && entry.Slot == znode.Slot && znode.Children is null)
+            entry.Answer = answer;
     }
 
     /// <summary>Updates the entry of a znode after its record was replaced.</summary>
@@ -66,7 +85,7 @@ internal sealed class PathCache
     {
         ref Entry entry = ref EntryOf(next.PathHash);
         if (entry.Slot == slot && !entry.Znode.IsNone)
-            entry = entry with { Znode = next, Copy = null };
+            (entry.Znode, entry.Answer) = (next, null);
     }
 
     /// <summary>Removes the entry of a znode that leaves its slot.</summary>
@@ -86,10 +105,18 @@ internal sealed class PathCache
     }
 
     // The lower half of the hash selects the entry.
-    private static uint TagOf(ulong pathHash) => (uint)(pathHash >> 32);
+    private static ushort TagOf(ulong pathHash) => (ushort)(pathHash >> 32);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ref Entry EntryOf(ulong pathHash) => ref _entries[(int)pathHash & (_entries.Length - 1)];
 
-    private record struct Entry(Znode Znode, int Slot, uint Tag, byte[]? Copy);
+    private struct Entry
+    {
+        public Znode Znode;
+        public int Slot;
+        public ushort Tag;
+        public short UsesLeft;
+        public string? Path;
+        public GetDataResponse? Answer;
+    }
 }

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Coordination.Requests;
 using Coordination.Tree.Security;
 
 namespace Coordination.Tree.Znodes;
@@ -50,20 +51,10 @@ internal sealed class ZnodeStore
     public Znode this[int slot] => _slots[slot];
 
     /// <summary>Returns the znode at a path and its slot; null if it does not exist.</summary>
-    public Znode? Find(ZPath path, out int slot) => Find(path.Value.AsSpan(), out slot);
+    public Znode? Find(ZPath path, out int slot) => Find(path.Value, path.Value, out slot);
 
     /// <summary>Like the other method, for text that begins with a slash. An invalid path is never found.</summary>
-    public Znode? Find(ReadOnlySpan<char> path, out int slot)
-    {
-        ulong pathHash = PathHash.Of(Root.PathHash, path);
-        if (_found.Find(pathHash, out slot) is { } known && IsAt(known, path))
-            return known;
-
-        Znode? znode = Walk(path, out slot);
-        if (znode is { } found)
-            _found.Add(found, slot);
-        return znode;
-    }
+    public Znode? Find(ReadOnlySpan<char> path, out int slot) => Find(path, text: null, out slot);
 
     /// <summary>
     /// Like <c>Find</c>, but searches name by name from the root. The empty path is the root too.
@@ -102,12 +93,8 @@ internal sealed class ZnodeStore
         return child;
     }
 
-    /// <summary>
-    /// Returns the data of a znode for a caller that may keep it. Data in a segment is copied: the segment may be
-    /// reused, and 100 bytes would keep megabytes alive.
-    /// </summary>
-    public ReadOnlyMemory<byte> DataOf(Znode znode) =>
-        znode.Segment == RecordPlace.NoSegment || znode.HasNoData ? znode.LentData : _found.CopyDataOf(znode);
+    /// <summary>Returns the answer to a get, which the caller may keep.</summary>
+    public GetDataResponse AnswerGet(Znode znode) => _found.FindAnswer(znode) ?? MakeAnswer(znode);
 
     /// <summary>Adds the root. Call it once.</summary>
     public void Plant(Znode root)
@@ -303,6 +290,35 @@ internal sealed class ZnodeStore
     public int SlotCount => _slots.Length;
 
     public Znode[][] Capture() => _slots.Capture();
+
+    // The text is the path as a string, if the caller has one.
+    private Znode? Find(ReadOnlySpan<char> path, string? text, out int slot)
+    {
+        ulong pathHash = PathHash.Of(Root.PathHash, path);
+        Znode? known = _found.Find(pathHash, out slot, out string? hotPath);
+        if (known is not null && hotPath is not null && path.SequenceEqual(hotPath))
+            return known;
+
+        if (known is not { } znode || !IsAt(znode, path))
+        {
+            if (Walk(path, out slot) is not { } found)
+                return null;
+            _found.Add(znode = found, slot);
+        }
+
+        if (text is not null)
+            _found.CountUse(znode, text);
+        return znode;
+    }
+
+    // Data in a segment is copied: the segment may be reused, and 100 bytes would keep megabytes alive.
+    private GetDataResponse MakeAnswer(Znode znode)
+    {
+        bool isShared = znode.Segment != RecordPlace.NoSegment && !znode.HasNoData;
+        var answer = new GetDataResponse(isShared ? znode.DataSpan.ToArray() : znode.LentData, znode.Stat);
+        _found.KeepAnswer(znode, answer);
+        return answer;
+    }
 
     // Returns the extension if nobody else has it: neither an image nor a journal. Its counters of children may change
     // in place. A new one for each child would be a quarter of what a creation allocates.

@@ -46,7 +46,7 @@ public sealed class PathCacheTests
 
         void IsTrueOf(string path)
         {
-            if (cache.Find(HashOf(path), out int slot) is not { } said)
+            if (cache.Find(HashOf(path), out int slot, out _) is not { } said)
                 return;
             Assert.Equal(HashOf(path), said.PathHash);
             Assert.Contains(model.Values, known => known.Znode.HasRecordOf(said) && known.Slot == slot);
@@ -62,11 +62,11 @@ public sealed class PathCacheTests
 
         cache.Add(NewZnode(1), slot: 1);
         cache.Add(NewZnode(1 + (MostEntries / 2)), slot: 2);
-        Assert.NotNull(cache.Find(1, out int slot));
+        Assert.NotNull(cache.Find(1, out int slot, out _));
         Assert.Equal(1, slot);
 
         cache.Add(NewZnode(1 + MostEntries), slot: 3);
-        Assert.NotNull(cache.Find(1, out slot));
+        Assert.NotNull(cache.Find(1, out slot, out _));
         Assert.Equal(3, slot);
     }
 
@@ -77,22 +77,56 @@ public sealed class PathCacheTests
 
         cache.Add(NewZnode(1), slot: 1);
 
-        Assert.Null(cache.Find(1 + (1UL << 32), out _));
+        Assert.Null(cache.Find(1 + (1UL << 32), out _, out _));
+    }
+
+    [Theory]
+    [InlineData(false, 2, 1)]
+    [InlineData(true, 2, 4)]
+    [InlineData(false, PathCache.LongestHotPath, 1)]
+    [InlineData(false, PathCache.LongestHotPath + 1, null)]
+    public void Only_a_hot_znode_keeps_its_path_and_its_answer(bool displaces, int pathLength, int? usesUntilHot)
+    {
+        var cache = new PathCache();
+        Znode znode = NewZnode(1);
+        string path = "/".PadRight(pathLength, 'n');
+        var answer = new GetDataResponse(default, default);
+        if (displaces)
+            cache.Add(NewZnode(1), slot: 1);
+        cache.Add(znode, znode.Slot);
+
+        for (int uses = 1; uses < 6; uses++)
+        {
+            cache.CountUse(znode, path);
+            cache.KeepAnswer(znode, answer);
+
+            cache.Find(1, out _, out string? hotPath);
+            Assert.Same(uses >= usesUntilHot ? path : null, hotPath);
+            Assert.Same(uses >= usesUntilHot ? answer : null, cache.FindAnswer(znode));
+        }
     }
 
     [Fact]
-    public void The_copy_of_a_znode_that_displaced_another_is_kept_from_its_second_read_on()
+    public void A_get_shows_each_change_of_the_children_and_of_the_ACL()
     {
-        var cache = new PathCache();
-        var znode = new Znode("n", [1, 2], new ZnodeHeader(pathHash: 1, 0, 0, 0, 0) { Slot = 2 });
-        cache.Add(NewZnode(1), slot: 1);
-        cache.Add(znode, slot: 2);
+        var tree = new Orderer();
+        tree.Create("/a", data: "one");
+        IRequest[] changes =
+        [
+            Orderer.NewCreate("/a/1"), Orderer.NewCreate("/a/2"), Orderer.NewCreate("/a/3"),
+            new DeleteRequest("/a/1", -1), new DeleteRequest("/a/2", -1), new DeleteRequest("/a/3", -1),
+            new SetAclRequest("/a", Acl.ReadOnly, -1),
+        ];
 
-        byte[][] copies = [cache.CopyDataOf(znode), cache.CopyDataOf(znode), cache.CopyDataOf(znode)];
+        foreach (IRequest change in changes)
+        {
+            tree.Read(new GetDataRequest("/a"), out GetDataResponse? before);
+            Assert.Equal(ErrorCode.Ok, tree.Apply(change).Code);
+            tree.Read(new GetDataRequest("/a"), out GetDataResponse? after);
 
-        Assert.All(copies, copy => Assert.Equal([1, 2], copy));
-        Assert.NotSame(copies[0], copies[1]);
-        Assert.Same(copies[1], copies[2]);
+            Assert.Equal(tree.Stat("/a"), after?.Stat);
+            Assert.NotEqual(before?.Stat, after?.Stat);
+        }
     }
 
     [Theory]

@@ -17,13 +17,21 @@ internal sealed class Session(SessionRecord record)
     // Null until an answer is kept. Sessions of third-party clients never need it.
     private KeptAnswers? _kept;
 
+    // The number of the oldest kept answers that are in the digest, and the sum of their hashes. Most answers are
+    // acknowledged before somebody asks for the digest, so they are never hashed.
+    private int _hashedAnswers;
+    private UInt128 _digestOfAnswers;
+
     public SessionRecord Record { get; private set; } = record;
 
     /// <summary>The xid of the last write; 0 if there is none.</summary>
     public int LastXid { get; private set; }
 
-    /// <summary>The part of this session in the state digest.</summary>
-    public UInt128 Digest { get; private set; } = DigestOf(record);
+    /// <summary>The part of this session in the state digest, as of the last <see cref="UpdateDigest"/>.</summary>
+    public UInt128 Digest { get; private set; }
+
+    /// <summary>Whether the table has noted that the session has changed since then.</summary>
+    public bool IsChanged { get; set; }
 
     public SessionImage Capture() => new(Record, LastXid, _kept?.ToArray() ?? []);
 
@@ -31,14 +39,17 @@ internal sealed class Session(SessionRecord record)
     {
         foreach (KeptAnswer kept in image.Kept)
             Keep(kept);
-        MoveTo(image.LastXid);
+        LastXid = image.LastXid;
     }
 
     /// <summary>Replaces the record.</summary>
-    public void Renew(SessionRecord next)
+    public void Renew(SessionRecord next) => Record = next;
+
+    public void UpdateDigest()
     {
-        Digest += DigestOf(next) - DigestOf(Record);
-        Record = next;
+        for (; _hashedAnswers < _kept?.Count; _hashedAnswers++)
+            _digestOfAnswers += DigestOf(_kept[_hashedAnswers]);
+        Digest = DigestOf(Record) + DigestOf(LastXid) + _digestOfAnswers;
     }
 
     /// <summary>Removes the answers that the session has received, as its request says.</summary>
@@ -46,7 +57,12 @@ internal sealed class Session(SessionRecord record)
     {
         while (_kept is { Count: > 0 } && !IsOwed(_kept[0].Xid, xid, ackedXid))
         {
-            Digest -= DigestOf(_kept[0]);
+            if (_hashedAnswers > 0)
+            {
+                _digestOfAnswers -= DigestOf(_kept[0]);
+                _hashedAnswers--;
+            }
+
             _kept.DropOldest();
         }
     }
@@ -60,8 +76,7 @@ internal sealed class Session(SessionRecord record)
     public void Keep(KeptAnswer answer)
     {
         (_kept ??= new()).Add(answer);
-        Digest += DigestOf(answer);
-        MoveTo(answer.Xid);
+        LastXid = answer.Xid;
     }
 
     /// <summary>Whether an xid was seen before, and its answer.</summary>
@@ -101,12 +116,6 @@ internal sealed class Session(SessionRecord record)
         && (Xids.Distance(kept, xid) < Nearby || Xids.Distance(xid, kept) < Nearby);
 
     private static bool IsUnacked(int xid, int ackedXid) => Xids.Distance(ackedXid, xid) is > 0 and < 1 << 30;
-
-    private void MoveTo(int xid)
-    {
-        Digest += DigestOf(xid) - DigestOf(LastXid);
-        LastXid = xid;
-    }
 
     // 0 for a session that has not kept an answer yet.
     private UInt128 DigestOf(int lastXid)

@@ -13,7 +13,13 @@ internal sealed class SessionTable
 
     private const int CounterBits = 56;
 
+    /// <summary>The digests are updated at the latest when this many sessions have changed.</summary>
+    private const int MostChanged = 1 << 10;
+
     private readonly Dictionary<SessionId, Session> _sessions = [];
+
+    // The sessions whose digests are out of date. Some may have been removed since.
+    private readonly List<SessionId> _changed = [];
 
     public int Count => _sessions.Count;
 
@@ -29,6 +35,7 @@ internal sealed class SessionTable
     {
         get
         {
+            UpdateDigests();
             var counter = new Hash128(Mixing.Second);
             counter.Add(Opened, Opened);
             return DigestOfSessions + counter.Value;
@@ -47,7 +54,7 @@ internal sealed class SessionTable
         var record = new SessionRecord(id, password, timeoutMs, Attach: 1, replica, remembersAnswers);
         var session = new Session(record);
         _sessions.Add(id, session);
-        DigestOfSessions += session.Digest;
+        NoteChange(session);
         return record;
     }
 
@@ -59,7 +66,7 @@ internal sealed class SessionTable
         if (!_sessions.TryAdd(image.Record.Id, session))
             return false;
 
-        DigestOfSessions += session.Digest;
+        NoteChange(session);
         return true;
     }
 
@@ -69,27 +76,51 @@ internal sealed class SessionTable
         DigestOfSessions -= session.Digest;
     }
 
-    /// <summary>Replaces the record of a session, and updates the digest.</summary>
+    /// <summary>Replaces the record of a session.</summary>
     public void Renew(Session session, SessionRecord next)
     {
-        DigestOfSessions -= session.Digest;
         session.Renew(next);
-        DigestOfSessions += session.Digest;
+        NoteChange(session);
     }
 
     /// <summary>Removes the answers that the session has received.</summary>
     public void Forget(Session session, int xid, int ackedXid)
     {
-        DigestOfSessions -= session.Digest;
         session.Forget(xid, ackedXid);
-        DigestOfSessions += session.Digest;
+        NoteChange(session);
     }
 
     /// <summary>Keeps an answer until the session acknowledges it.</summary>
     public void Keep(Session session, KeptAnswer answer)
     {
-        DigestOfSessions -= session.Digest;
         session.Keep(answer);
-        DigestOfSessions += session.Digest;
+        NoteChange(session);
+    }
+
+    private void NoteChange(Session session)
+    {
+        if (session.IsChanged)
+            return;
+
+        session.IsChanged = true;
+        _changed.Add(session.Record.Id);
+        if (_changed.Count == MostChanged)
+            UpdateDigests();
+    }
+
+    private void UpdateDigests()
+    {
+        foreach (SessionId id in _changed)
+        {
+            if (!_sessions.TryGetValue(id, out Session? session))
+                continue;
+
+            DigestOfSessions -= session.Digest;
+            session.UpdateDigest();
+            session.IsChanged = false;
+            DigestOfSessions += session.Digest;
+        }
+
+        _changed.Clear();
     }
 }

@@ -11,17 +11,18 @@ namespace Coordination.Tree.Znodes;
 /// <param name="acls">The ACLs of the znodes.</param>
 internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
 {
-    private const int Places = 1 << 10;
+    private const int LeastPlaces = 1 << 6;
+    private const int MostPlaces = 1 << 12;
 
     /// <summary>
-    /// The longest data that is left out, in bytes. With this limit the sum is complete in less than a millisecond.
+    /// The longest data that is left out, in bytes. With this limit the sum is complete in about a millisecond.
     /// </summary>
     private const int LongestData = 1 << 10;
 
     private readonly ZnodeDigest _digest = new(acls);
 
     // The slots whose data is left out, each plus 1: 0 is a free place. A slot has only one possible place.
-    private readonly int[] _leftOut = new int[Places];
+    private int[] _leftOut = new int[LeastPlaces];
 
     private UInt128 _sum;
 
@@ -30,14 +31,21 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
     {
         get
         {
-            foreach (ref int place in _leftOut.AsSpan())
-                Complete(ref place);
+            CompleteAll();
             return _sum;
         }
     }
 
     /// <summary>Adds a new znode.</summary>
-    public void Add(Znode znode) => _sum += _digest.Of(znode);
+    public void Add(Znode znode)
+    {
+        _sum += _digest.Of(znode);
+        if (slots.Length <= _leftOut.Length || _leftOut.Length == MostPlaces)
+            return;
+
+        CompleteAll();
+        _leftOut = new int[2 * _leftOut.Length];
+    }
 
     /// <summary>Removes a znode, which is still in its slot.</summary>
     public void Remove(int slot, Znode znode)
@@ -78,6 +86,12 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
             Complete(ref place);
     }
 
+    private void CompleteAll()
+    {
+        foreach (ref int place in _leftOut.AsSpan())
+            Complete(ref place);
+    }
+
     /// <summary>Adds the data that is left out, and frees the place.</summary>
     private void Complete(ref int place)
     {
@@ -87,5 +101,5 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
         place = 0;
     }
 
-    private ref int PlaceOf(int slot) => ref _leftOut[slot & (Places - 1)];
+    private ref int PlaceOf(int slot) => ref _leftOut[slot & (_leftOut.Length - 1)];
 }

@@ -4,7 +4,7 @@ namespace Coordination.Tests.Tree.Znodes;
 
 public sealed class DigestSumTests
 {
-    private const int Znodes = 2_500; // More than the places for data that is left out.
+    private const int Znodes = 5_000; // More than the places for data that is left out.
 
     [Fact]
     public void The_digest_is_the_same_however_often_somebody_asks_for_it()

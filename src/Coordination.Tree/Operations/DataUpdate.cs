@@ -27,7 +27,7 @@ internal static class DataUpdate
         int version = Versions.Next(znode.Version);
         Znode next =
             znode.WithData(request.Data.Span, NoData.Is(request.Data), version, context.Zxid.Value, context.TimeMs);
-        tree.Store.Replace(slot, next);
+        tree.Store.Replace(slot, znode, next);
         tree.Quotas.Charge(request.Path.Value, growth, znodes: 0);
         context.Report(
             WatchEventType.NodeDataChanged, request.Path, tree.Acls.Restricting(next.AclId), parentAcl: null);

@@ -22,6 +22,7 @@ internal sealed class ZnodeStore
     private readonly PathCache _found = new();
 
     private ZnodeJournal? _journal;
+    private ulong _rootHash;
 
     public ZnodeStore(AclTable acls)
     {
@@ -67,12 +68,15 @@ internal sealed class ZnodeStore
         if (path.Length <= 1)
             return znode;
 
+        // The hash does not come from the parent's record, so the search for a child need not wait for that memory.
+        ulong pathHash = _rootHash;
         ReadOnlySpan<char> rest = path[1..];
         while (true)
         {
             int slash = rest.IndexOf('/');
             ReadOnlySpan<char> name = slash < 0 ? rest : rest[..slash];
-            if (FindChild(znode, name, out slot) is not { } child)
+            pathHash = PathHash.Child(pathHash, name);
+            if (FindChild(znode, pathHash, name, out slot) is not { } child)
                 return null;
             if (slash < 0)
                 return child;
@@ -101,6 +105,7 @@ internal sealed class ZnodeStore
     {
         if (_slots.Length != 0)
             throw new InvalidOperationException("The tree already has a root.");
+        _rootHash = root.PathHash;
         _slots.Take(root);
         CountIn(RootSlot, root);
     }
@@ -143,9 +148,11 @@ internal sealed class ZnodeStore
     }
 
     /// <summary>Replaces the record of a znode.</summary>
-    public void Replace(int slot, Znode next)
+    public void Replace(int slot, Znode next) => Replace(slot, _slots[slot], next);
+
+    /// <summary>Like the other method, for a caller that has the current record. It saves a read of memory.</summary>
+    public void Replace(int slot, Znode previous, Znode next)
     {
-        Znode previous = _slots[slot];
         _slots.Replace(slot, next);
         _found.Replace(slot, next);
         _digests.Replace(slot, previous, next);
@@ -294,7 +301,7 @@ internal sealed class ZnodeStore
     // The text is the path as a string, if the caller has one.
     private Znode? Find(ReadOnlySpan<char> path, string? text, out int slot)
     {
-        ulong pathHash = PathHash.Of(Root.PathHash, path);
+        ulong pathHash = PathHash.Of(_rootHash, path);
         Znode? known = _found.Find(pathHash, out slot, out string? hotPath);
         if (known is not null && hotPath is not null && path.SequenceEqual(hotPath))
             return known;

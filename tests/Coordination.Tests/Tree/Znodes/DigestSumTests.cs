@@ -1,4 +1,5 @@
 using System.Globalization;
+using Coordination.Requests;
 
 namespace Coordination.Tests.Tree.Znodes;
 
@@ -18,6 +19,37 @@ public sealed class DigestSumTests
         }
 
         Assert.Equal(asked.Tree.Digest, unasked.Tree.Digest);
+    }
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(1_500)] // More than the sessions that may wait for their digests.
+    public void The_digest_of_sessions_is_the_same_however_often_somebody_asks_for_it(int sessions)
+    {
+        Assert.Equal(DigestIfAskedEvery(1), DigestIfAskedEvery(7));
+        Assert.Equal(DigestIfAskedEvery(1), DigestIfAskedEvery(int.MaxValue));
+
+        UInt128 DigestIfAskedEvery(int steps)
+        {
+            var tree = new Orderer();
+            var random = new Random(1);
+            SessionId[] open = [.. Enumerable.Range(0, sessions).Select(_ => tree.Open(remembersAnswers: true))];
+            for (int xid = 1; xid < 5_000; xid++)
+            {
+                ref SessionId session = ref open[random.Next(sessions)];
+                tree.Apply(new SetDataRequest("/", default, -1), session, xid, Math.Max(0, xid - random.Next(1, 30)));
+                if (random.Next(50) == 0)
+                {
+                    tree.Apply(default(CloseSessionRequest), session);
+                    session = tree.Open(remembersAnswers: true);
+                }
+
+                if (xid % steps == 0)
+                    _ = tree.Tree.Digest;
+            }
+
+            return tree.Tree.Digest;
+        }
     }
 
     private static Orderer Grow()

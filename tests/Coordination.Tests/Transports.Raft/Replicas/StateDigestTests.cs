@@ -51,13 +51,13 @@ public sealed class StateDigestTests
         for (byte id = 1; id <= 3; id++)
             world.Start(id, 1, 2, 3);
         await using CoordinationClient client = await world.ConnectAsync("founder", 1, 2, 3);
-        await client.CreateAsync("/a", "data"u8.ToArray());
+        await client.CreateAsync("/a", new byte[1_000]);
         await client.CreateAsync("/b");
         await world.PassAsync(1_000);
         return world;
     }
 
-    // What a client in the same process reads is the tree's own memory.
+    // Long data that a client in the same process reads is the tree's own memory.
     private static async Task SpoilAsync(MemberWorld world, byte id)
     {
         await using CoordinationClient client = await world.ConnectAsync("reader", id);

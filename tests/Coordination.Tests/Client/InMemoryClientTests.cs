@@ -39,7 +39,7 @@ public sealed class InMemoryClientTests
     }
 
     [Fact]
-    public void A_read_that_completes_at_once_allocates_nothing_but_its_answer()
+    public void A_repeated_read_that_completes_at_once_allocates_nothing()
     {
         CoordinationClient client = _world.Connect();
         _world.Finish(client.CreateAsync("/a", new byte[100]));
@@ -52,8 +52,7 @@ public sealed class InMemoryClientTests
             InMemoryClient.Take(client.GetAsync(path));
         long perRead = (GC.GetAllocatedBytesForCurrentThread() - before) / 1_000;
 
-        // A GetDataResponse: header, memory of 16 bytes, stat of 72.
-        Assert.InRange(perRead, 1, 128);
+        Assert.Equal(0, perRead); // The tree keeps the answer for a znode that is read often.
     }
 
     [Fact]

@@ -107,7 +107,7 @@ public sealed class CreateTests
         Assert.Equal(ErrorCode.BadArguments, _tree.TryCreate(ZPath.SequentialPrefix("/q/"), CreateMode.Persistent));
 
     [Fact]
-    public void Data_is_copied_on_the_way_in_and_not_on_the_way_out()
+    public void Data_is_copied_on_the_way_in_and_not_for_each_read()
     {
         byte[] sent = [1, 2, 3];
         _tree.Apply(new CreateRequest("/a", sent, Acl.Open, CreateMode.Persistent));

@@ -101,11 +101,8 @@ public sealed class ReadTests
 
         const int Reads = 1_000;
 
-        long ofGet = Allocations.Of(() =>
-        {
-            for (int i = 0; i < Reads; i++)
-                _tree.Read(new GetDataRequest(path), out GetDataResponse? _);
-        });
+        long ofGet = OfGets("/some"); // The answer for a parent is not kept.
+        long ofHotGet = OfGets(path);
         long ofExists = Allocations.Of(() =>
         {
             for (int i = 0; i < Reads; i++)
@@ -115,7 +112,14 @@ public sealed class ReadTests
         // Object header and type, Stat, and the data's reference, offset and length.
         int statBytes = System.Runtime.CompilerServices.Unsafe.SizeOf<Stat>();
         Assert.Equal(Reads * (16 + statBytes + 16), ofGet);
+        Assert.Equal(0, ofHotGet);
         Assert.Equal(Reads * (16 + statBytes), ofExists);
+
+        long OfGets(ZPath read) => Allocations.Of(() =>
+        {
+            for (int i = 0; i < Reads; i++)
+                _tree.Read(new GetDataRequest(read), out GetDataResponse? _);
+        });
     }
 
     private int CountBelow(ZPath path)

@@ -69,8 +69,8 @@ public sealed class RaftReplica : IAsyncDisposable
     /// An option is out of its range.
     /// </exception>
     /// <exception cref="IOException">
-    /// The directory is in use, is damaged, or belongs to another replica. The message names the file and the position.
-    /// No file was changed.
+    /// The directory is in use, is damaged, belongs to another replica, or was restored only in part. The message names
+    /// the file and the position. No file was changed.
     /// </exception>
     /// <exception cref="System.Net.Sockets.SocketException">
     /// This replica's address in <see cref="RaftReplicaOptions.Peers"/> is in use, or is not an address of this
@@ -147,8 +147,9 @@ public sealed class RaftReplica : IAsyncDisposable
         ArgumentException.ThrowIfNullOrWhiteSpace(dataDirectory);
         var storage = new DiskStorage(directory);
         using IDisposable held = FoundingTree.Claim(storage);
+        using SnapshotFileWriter founding = FoundingTree.Begin(storage);
         ZnodeTree tree = new ZooKeeperImport(logger ?? NullLogger.Instance).Read(dataDirectory, logDirectory);
-        FoundingTree.Write(storage, tree);
+        FoundingTree.Write(founding, tree);
         return tree.LastZxid;
     }
 

@@ -26,12 +26,13 @@ internal static class Backup
         IStorage storage, Stream source, CancellationToken cancellationToken)
     {
         using IDisposable held = FoundingTree.Claim(storage);
+        using SnapshotFileWriter founding = FoundingTree.Begin(storage);
         var backup = new BackupReader(source is FileStream file ? file.Name : "The backup");
         byte[] piece = new byte[BackupReader.PieceBytes];
         for (int read; (read = await source.ReadAsync(piece, cancellationToken).ConfigureAwait(false)) > 0;)
             backup.Read(piece.AsSpan(0, read));
         ZnodeTree tree = backup.Finish();
-        FoundingTree.Write(storage, tree);
+        FoundingTree.Write(founding, tree);
         return tree.LastZxid;
     }
 }

@@ -6,7 +6,8 @@ namespace Coordination.Transports.Raft.Backups;
 /// <summary>
 /// The tree that a new cluster begins with, if it does not begin with an empty one. It comes from a backup or from
 /// ZooKeeper's files. Until the cluster is founded, each founder has it in its directory as the file <c>founding</c>,
-/// in the format of a backup.
+/// in the format of a backup. From the beginning of a restoration or an import until its end, the file has another
+/// name. If the process is killed meanwhile, that name keeps a replica from founding an empty cluster instead.
 /// </summary>
 internal static class FoundingTree
 {
@@ -25,11 +26,37 @@ internal static class FoundingTree
             $"{storage.Locate("")} already holds the data of a replica. It must be empty.");
     }
 
-    /// <summary>Writes the tree to a claimed directory. Returns when it is durable.</summary>
-    public static void Write(IStorage storage, ZnodeTree tree)
+    /// <summary>Begins the file in a claimed directory. Disposing deletes it, unless it was written.</summary>
+    public static SnapshotFileWriter Begin(IStorage storage)
+    {
+        var file = new SnapshotFileWriter(storage, directory: "", UnfinishedName, Name);
+        try
+        {
+            storage.SyncDirectory("");
+            return file;
+        }
+        catch
+        {
+            file.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Throws if a restoration or an import has begun in a new directory, and has not ended.</summary>
+    public static void RefuseUnfinished(IStorage storage)
+    {
+        if (storage.List("").Contains(UnfinishedName))
+        {
+            throw new StorageException(StorageFault.Damaged,
+                $"{storage.Locate(UnfinishedName)} is left from a restoration or an import that did not end. Repeat "
+                + "it, or delete the file to begin without its data.");
+        }
+    }
+
+    /// <summary>Writes the tree to the file of <see cref="Begin"/>. Returns when it is durable.</summary>
+    public static void Write(SnapshotFileWriter file, ZnodeTree tree)
     {
         tree.ForgetServers();
-        using var file = new SnapshotFileWriter(storage, directory: "", UnfinishedName, Name);
         file.TryWrite(tree.Capture());
         file.Commit();
     }
@@ -51,7 +78,8 @@ internal static class FoundingTree
     /// <summary>Deletes the file after the founding, because the first snapshot of the cluster has the tree.</summary>
     public static void Forget(IStorage storage)
     {
-        if (storage.List("").Contains(Name))
-            storage.Delete(Name);
+        // An earlier version has started replicas beside an unfinished file.
+        foreach (string name in storage.List("").Where(name => name is Name or UnfinishedName))
+            storage.Delete(name);
     }
 }

@@ -1,3 +1,5 @@
+using Coordination.Transports.Raft.Backups;
+
 namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>
@@ -86,6 +88,7 @@ internal sealed class DataDirectory : IDisposable
         if (file is null)
         {
             RefuseFilesWithoutIdentity(path);
+            FoundingTree.RefuseUnfinished(Storage);
             WriteIdentity(new ReplicaIdentity(
                 replicaId, ReplicaIdentity.NewIncarnation(Options.Time.GetUtcNow(), Options.Random), Guid.Empty));
             return;

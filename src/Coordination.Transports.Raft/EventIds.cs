@@ -28,4 +28,6 @@ internal static class EventIds
     public const int NoRoomForSnapshot = 5026;
     public const int ChangeWaits = 5027;
     public const int ClockBehind = 5028;
+    public const int DiscoveryFailed = 5040;
+    public const int FoundersUnnamed = 5041;
 }

@@ -1,3 +1,5 @@
+using Coordination.Transports.Raft.Replicas;
+
 namespace Coordination.Transports.Raft;
 
 /// <summary>A member of a cluster.</summary>
@@ -11,4 +13,18 @@ public sealed record RaftPeer(byte Id, string Address)
     /// Default: false.
     /// </summary>
     public bool IsObserver { get; init; }
+
+    /// <summary>
+    /// Returns the member that has an address of this machine, so that all machines can have the same configuration.
+    /// Use its number as <c>RaftReplicaOptions.Replica</c>. Host names are resolved, which may block.
+    /// </summary>
+    /// <param name="members">All members.</param>
+    /// <exception cref="InvalidOperationException">
+    /// No member has an address of this machine, or several have. The message names them.
+    /// </exception>
+    public static RaftPeer FindLocal(IReadOnlyList<RaftPeer> members)
+    {
+        ArgumentNullException.ThrowIfNull(members);
+        return LocalPeer.Find(members);
+    }
 }

@@ -68,8 +68,14 @@ public sealed class RaftReplicaOptions : EnsembleOptions
         int voters = Peers.Count(peer => !peer.IsObserver);
         if (Peers.DistinctBy(peer => peer.Id).Count() != Peers.Count || voters > MemberChange.MostVoters)
             faults.AddError($"Peers names a number twice, or more than {MemberChange.MostVoters} members that vote.");
-        if (Peers.Count > 0 && voters == 0)
+        if (Peers.Count > 0 && voters == 0 && FindPeers is null)
             faults.AddError("Peers names only observers; at least one member must vote.");
+        if (Peers.Count > 0 && voters == 0 && FindPeers is not null && Replica <= FounderCount)
+            faults.AddError($"Replica {Replica} is an observer, but with FindPeers 1 to {FounderCount} must vote.");
+        if (FindPeers is not null && Peers.Count != 1)
+            faults.AddError("With FindPeers, Peers must name this replica and no other.");
+        if (FounderCount is < 1 or > MemberChange.MostVoters)
+            faults.AddError($"FounderCount is {FounderCount}; it must be from 1 to {MemberChange.MostVoters}.");
         ValidateOptionsResult result = faults.Build();
         if (result.Failed)
             throw new OptionsValidationException(nameof(RaftReplicaOptions), GetType(), result.Failures);
@@ -82,6 +88,22 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// without a cluster.
     /// </summary>
     public IReadOnlyList<RaftPeer> Peers { get; set; } = [];
+
+    /// <summary>
+    /// Returns the replicas that a registry knows at present, if their addresses cannot be configured. Then
+    /// <see cref="Peers"/> names only this replica, and the replicas 1 to <see cref="FounderCount"/> found the cluster.
+    /// An answer only says where to connect, so it may be partial, out of date, or different on each replica. The
+    /// function is called every 2 s, and cancelled after 30 s. If it fails or is slow, a warning is logged, and the
+    /// replica uses the addresses that it knows, also after a restart. Default: null.
+    /// </summary>
+    public Func<CancellationToken, Task<IReadOnlyList<RaftPeer>>>? FindPeers { get; set; }
+
+    /// <summary>
+    /// With <see cref="FindPeers"/>, the number of replicas that found the cluster, from 1 to 7. They have the numbers
+    /// from 1, and all vote. A replica with a higher number waits until it is added. Use the same value on each
+    /// founder. Default: 3.
+    /// </summary>
+    public int FounderCount { get; set; } = 3;
 
     /// <summary>
     /// Returns the address of a member by its number, as <c>host:port</c>; null if it does not know it. It is called

@@ -17,6 +17,12 @@ internal interface IPeers : IAsyncDisposable
     /// <summary>Sets the members to connect to.</summary>
     void Connect(Membership members);
 
+    /// <summary>Sets the addresses at which discovery has found other replicas, each number once.</summary>
+    void Suggest(IReadOnlyList<RaftPeer> found)
+    {
+        // Only a real network needs addresses.
+    }
+
     /// <summary>
     /// Sends a message. If too much waits for the peer, the message is dropped and the peer is reported as unreachable.
     /// </summary>

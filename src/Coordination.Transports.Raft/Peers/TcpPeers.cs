@@ -22,6 +22,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     private readonly List<PeerLink> _all = [];
     private readonly Dictionary<byte, (Guid Incarnation, PeerLink Link)> _strangers = [];
     private volatile Dictionary<byte, Route> _routes = []; // Never modified, only replaced.
+    private volatile Dictionary<byte, string> _found = []; // The same.
     private PeerLinks? _links;
     private long _version;
     private PeerListener? _listener;
@@ -57,7 +58,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
             logger)
         {
             Tick = options.Tick,
-            FindAddress = options.FindAddress,
+            FindAddress = id => options.FindAddress?.Invoke(id) ?? _found.GetValueOrDefault(id),
         };
         if (Patience is { } patience)
             _links = _links with { Patience = patience };
@@ -96,6 +97,27 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
             }
 
             _routes = routes;
+        }
+    }
+
+    /// <summary>
+    /// A member with an address keeps its link, which tries the found address when it dials again. So a wrong answer
+    /// breaks no connection. Any other replica gets a new link, as its certificate must have the found host name.
+    /// </summary>
+    public void Suggest(IReadOnlyList<RaftPeer> found)
+    {
+        lock (_gate)
+        {
+            var routes = new Dictionary<byte, Route>(_routes);
+            foreach (RaftPeer peer in found.Where(peer => _found.GetValueOrDefault(peer.Id) != peer.Address))
+            {
+                if (routes.TryGetValue(peer.Id, out Route? route) && route.Member != default)
+                    continue;
+                Drop(routes, peer.Id);
+                routes.Add(peer.Id, new Route(default, NewLink(peer.Id, [peer.Address])));
+            }
+
+            (_routes, _found) = (routes, found.ToDictionary(peer => peer.Id, peer => peer.Address));
         }
     }
 

@@ -13,6 +13,12 @@ internal sealed partial class Founding
         public static partial void Waits(ILogger logger, byte self, string missing);
 
         [LoggerMessage(
+            EventIds.FoundersUnnamed,
+            LogLevel.Warning,
+            "Replica {Self} waits for FindPeers to name the replicas {Missing}.")]
+        public static partial void Unnamed(ILogger logger, byte self, string missing);
+
+        [LoggerMessage(
             EventIds.NoMember,
             LogLevel.Warning,
             "Replica {Self} is not a member of the cluster of replica {Member}. It waits until a member adds it.")]

@@ -20,6 +20,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     private readonly Lock _gate = new();
     private readonly IReadOnlyList<RaftPeer> _seeds;
     private readonly IPeers _peers;
+    private readonly PeerDiscovery? _discovery;
     private readonly ReplicaIdentity _own;
     private readonly ZnodeTree? _tree;
     private readonly PeerMessage.Greeting _greeting;
@@ -38,6 +39,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
 
     /// <param name="options">The options, which name the founders.</param>
     /// <param name="peers">The connections to the other replicas.</param>
+    /// <param name="discovery">Finds the other replicas; null if the options name them.</param>
     /// <param name="own">The identity of this replica.</param>
     /// <param name="tree">The tree that the cluster begins with; null for an empty one.</param>
     /// <param name="found">Called with the cluster and its members when this replica is one of them.</param>
@@ -45,12 +47,14 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     public Founding(
         RaftReplicaOptions options,
         IPeers peers,
+        PeerDiscovery? discovery,
         ReplicaIdentity own,
         ZnodeTree? tree,
         Action<Guid, Membership> found,
         Action<Exception> fail)
     {
-        (_seeds, _peers, _own, _tree, _found, _fail) = (options.Peers, peers, own, tree, found, fail);
+        (_peers, _discovery, _own, _tree, _found, _fail) = (peers, discovery, own, tree, found, fail);
+        _seeds = NamedPeers.Founders(options);
         _logger = SteadyLogger.Apart<RaftReplica>(options.LoggerFactory);
         _greeting = new PeerMessage.Greeting(ChecksumOf(_seeds, tree), default, options.FeatureLevel);
         _incarnations.Add(own.ReplicaId, own.Incarnation);
@@ -94,7 +98,8 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
         }
 
         IEnumerable<byte> members = _members?.Members.ToArray().Select(member => member.Id) ?? [];
-        foreach (byte id in _seeds.Select(seed => seed.Id).Union(members))
+        IEnumerable<byte> found = _discovery?.Found.Select(peer => peer.Id) ?? [];
+        foreach (byte id in _seeds.Select(seed => seed.Id).Union(members).Union(found))
         {
             if (id != _own.ReplicaId)
                 _peers.Send(id, _greeting);
@@ -106,11 +111,12 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
             return;
         lock (_gate)
         {
-            if (!_isOver && !_hasCluster)
-            {
-                Log.Waits(_logger, _own.ReplicaId, string.Join(", ", _seeds.Select(seed => seed.Id)
-                    .Where(id => !_incarnations.ContainsKey(id))));
-            }
+            if (_isOver || _hasCluster)
+                return;
+            byte[] missing = [.. _seeds.Select(seed => seed.Id).Where(id => !_incarnations.ContainsKey(id))];
+            Log.Waits(_logger, _own.ReplicaId, string.Join(", ", missing));
+            if (_discovery is not null && missing.Except(found).ToArray() is { Length: > 0 } unnamed)
+                Log.Unnamed(_logger, _own.ReplicaId, string.Join(", ", unnamed));
         }
     }
 
@@ -122,8 +128,8 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
         Membership? founders = null;
         lock (_gate)
         {
-            if (_isOver || _hasCluster || _seeds.All(seed => seed.Id != other.ReplicaId))
-                return; // It is not a founder. It may be added later.
+            if (_isOver || _hasCluster || !IsFounder(other) || !IsFounder(_own))
+                return; // It may be added later.
             _incarnations[other.ReplicaId] = other.Incarnation;
             _isOver = greeting.Seeds != _greeting.Seeds;
             if (!_isOver && _incarnations.Count < _seeds.Count)
@@ -137,9 +143,14 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
         else
             _fail(new StorageException(StorageFault.Foreign,
                 $"Replica {other.ReplicaId} was started with other Peers than replica {_own.ReplicaId}, or with "
-                + $"another backup. All must have the same. Replica {_own.ReplicaId} has "
-                + $"{string.Join(", ", _seeds.Select(seed => $"{seed.Id}={seed.Address}"))}."));
+                + $"another backup. All must have the same. Replica {_own.ReplicaId} has {DescribeSeeds()}."));
     }
+
+    private bool IsFounder(ReplicaIdentity replica) => _seeds.Any(seed => seed.Id == replica.ReplicaId);
+
+    private string DescribeSeeds() => _discovery is null
+        ? string.Join(", ", _seeds.Select(seed => $"{seed.Id}={seed.Address}"))
+        : $"FindPeers, and a FounderCount of {_seeds.Count}";
 
     /// <summary>Handles the greeting of a member of an existing cluster.</summary>
     private void Learn(ReplicaIdentity member, PeerMessage.Greeting greeting)

@@ -10,11 +10,22 @@ namespace Coordination.Transports.Raft.Replicas;
 internal static class NamedPeers
 {
     /// <summary>
+    /// The founders of a new cluster. With discovery they are the first numbers, without addresses: no answer of the
+    /// application has a part in the founding, so different answers cannot found different clusters. Each member
+    /// reports its address afterwards, like one that has moved.
+    /// </summary>
+    public static IReadOnlyList<RaftPeer> Founders(RaftReplicaOptions options) => options.FindPeers is null
+        ? options.Peers
+        : [.. Enumerable.Range(1, options.FounderCount).Select(id => new RaftPeer((byte)id, ""))];
+
+    /// <summary>
     /// Returns both lists if they differ, else null. Throws if a member of a cluster is started without peers.
     /// </summary>
     public static (string Named, string Members)? Compare(
         RaftReplicaOptions options, DataDirectory directory, Membership members)
     {
+        if (options.FindPeers is not null)
+            return null; // They name only this replica.
         bool isAlone = options.Peers.Count == 0;
         byte[] named = isAlone ? [options.Replica] : [.. options.Peers.Select(peer => peer.Id).Order()];
         byte[] known = [.. members.Members.ToArray().Select(member => member.Id)];

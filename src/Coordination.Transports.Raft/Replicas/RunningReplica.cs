@@ -35,6 +35,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     private MemberChanges? _changes;
     private Roster? _roster;
     private Founding? _founding;
+    private PeerDiscovery? _discovery;
     private WriteAheadLog? _log;
     private ITimer? _ticks;
     private Exception? _failure;
@@ -165,6 +166,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         if (Interlocked.Exchange(ref _isDisposed, 1) != 0)
             return;
         _changes?.End(new ObjectDisposedException(nameof(RaftReplica)), isRemoved: false);
+        _discovery?.Dispose();
         lock (_joining)
         {
             _founding?.Dispose();
@@ -183,11 +185,6 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             await parts.Writer.StopAsync().ConfigureAwait(false);
         }
 
-        Close();
-    }
-
-    private void Close()
-    {
         _log?.Dispose();
         _directory.Dispose();
     }
@@ -210,6 +207,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         }
 
         _peers.Start(_switch, () => _directory.Identity); // Last: a damaged directory throws before.
+        _discovery = PeerDiscovery.Start(_options, _peers);
         if (_parts is not null)
             BeginParts(_parts);
         else if (IsAlone)
@@ -220,7 +218,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         }
         else
         {
-            _switch.Target = _founding = new Founding(_options, _peers, own, _tree, Found, Fail);
+            _switch.Target = _founding = new Founding(_options, _peers, _discovery, own, _tree, Found, Fail);
         }
     }
 

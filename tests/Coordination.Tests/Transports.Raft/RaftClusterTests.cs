@@ -6,6 +6,7 @@ using Coordination.Transports;
 using Coordination.Transports.Raft;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
 
 namespace Coordination.Tests.Transports.Raft;
 
@@ -16,6 +17,8 @@ public sealed class RaftClusterTests : IDisposable
     private readonly RaftPeer[] _members = LoopbackMembers.Make(3);
     private PeerTlsOptions? _tls;
     private ILoggerFactory _log = NullLoggerFactory.Instance;
+
+    private delegate Task<IReadOnlyList<RaftPeer>> Registry(CancellationToken cancellationToken);
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
@@ -62,11 +65,51 @@ public sealed class RaftClusterTests : IDisposable
             await replica.DisposeAsync();
     }
 
-    private RaftReplica Start(RaftPeer member) => RaftReplica.Start(new RaftReplicaOptions
+    [Fact]
+    public async Task Replicas_that_know_only_themselves_find_each_other_by_a_registry()
+    {
+        // Replica 1 is told of all, and the others learn of it when it dials.
+        RaftReplica[] replicas =
+        [
+            .. _members.Select(member => Start(member, [member], _ =>
+                Task.FromResult<IReadOnlyList<RaftPeer>>(_members[(member.Id - 1)..]))),
+        ];
+
+        await using (CoordinationClient client = await CoordinationClient.ConnectAsync(replicas[2].Transport))
+            await client.CreateAsync("/a");
+
+        Assert.Equal([1, 2, 3], replicas[2].Members.Select(member => (int)member.Id));
+        foreach (RaftReplica replica in replicas)
+            await replica.DisposeAsync();
+    }
+
+    [Theory]
+    [InlineData(0, 3, false, "With FindPeers, Peers must name this replica and no other.")]
+    [InlineData(3, 3, false, "With FindPeers, Peers must name this replica and no other.")]
+    [InlineData(1, 0, false, "FounderCount is 0; it must be from 1 to 7.")]
+    [InlineData(1, 8, false, "FounderCount is 8; it must be from 1 to 7.")]
+    [InlineData(1, 3, true, "Replica 1 is an observer, but with FindPeers 1 to 3 must vote.")]
+    public void Options_that_contradict_discovery_are_refused(int peers, int founders, bool observes, string fault)
+    {
+        var options = new RaftReplicaOptions
+        {
+            Directory = _directory,
+            Peers = [.. _members[..peers].Select(member => member with { IsObserver = observes })],
+            FindPeers = _ => Task.FromResult<IReadOnlyList<RaftPeer>>([]),
+            FounderCount = founders,
+        };
+
+        Assert.Equal(fault, Assert.Throws<OptionsValidationException>(() => RaftReplica.Start(options)).Message);
+    }
+
+    private RaftReplica Start(RaftPeer member) => Start(member, _members, find: null);
+
+    private RaftReplica Start(RaftPeer member, RaftPeer[] peers, Registry? find) => RaftReplica.Start(new()
     {
         Directory = Path.Combine(_directory, $"{member.Id}"),
         Replica = member.Id,
-        Peers = _members,
+        Peers = peers,
+        FindPeers = find is null ? null : find.Invoke,
         PeerSecret = _tls is null ? "secret" : null,
         PeerTls = _tls,
         LoggerFactory = _log,

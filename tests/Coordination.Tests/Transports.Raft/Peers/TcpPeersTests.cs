@@ -156,6 +156,21 @@ public sealed class TcpPeersTests
         Assert.StartsWith($"Peers has 1={_members[0].Address}: ", error.Message);
     }
 
+    [Fact]
+    public async Task A_member_that_has_moved_is_reached_where_discovery_has_found_it()
+    {
+        var heard = new Messages();
+        await using TcpPeers second = Start(2, heard);
+        string left = LoopbackMembers.Make(1)[0].Address;
+        await using TcpPeers first = Start(1, new Messages(), other: left);
+        first.Connect(new Membership([MemberAt(1, _members[0].Address), MemberAt(2, left)]));
+
+        first.Suggest([_members[1]]);
+        first.Send(2, new PeerMessage.Greeting(7, default, 1));
+
+        Assert.Equal(7u, Assert.IsType<PeerMessage.Greeting>(await heard.First).Seeds);
+    }
+
     private static Member MemberAt(byte id, string address) => new(id, default, MemberRoles.Voter, address);
 
     private TcpPeers Start(

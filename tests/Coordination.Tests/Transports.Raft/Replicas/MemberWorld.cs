@@ -4,6 +4,7 @@ using Coordination.Testing;
 using Coordination.Tests.Ensemble;
 using Coordination.Transports;
 using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
@@ -40,6 +41,14 @@ internal sealed class MemberWorld(Simulation simulation)
     /// <inheritdoc cref="ReplicaUnderTest.AppliesOn" />
     public IWorkScheduler? AppliesOn { get; set; }
 
+    /// <summary>
+    /// Answers <see cref="RaftReplicaOptions.FindPeers"/> for a replica, from its next start on; null for no discovery.
+    /// </summary>
+    public Func<byte, CancellationToken, Task<IReadOnlyList<RaftPeer>>>? Registry { get; set; }
+
+    /// <summary>See <see cref="RaftReplicaOptions.FounderCount"/>.</summary>
+    public int FounderCount { get; set; } = 3;
+
     public static RaftPeer[] Peers(params byte[] ids) => [.. ids.Select(id => new RaftPeer(id, $"host{id}:1"))];
 
     /// <summary>Starts a replica with what its disk has; a new one with an empty one.</summary>
@@ -57,7 +66,13 @@ internal sealed class MemberWorld(Simulation simulation)
 
         machine.FeatureLevel = FeatureLevel;
         machine.AppliesOn = AppliesOn;
-        return Replicas[id] = _latest = machine.Start(Network.Connect(id), Peers(peers));
+        machine.Configure = options =>
+        {
+            options.FindPeers = Registry is { } registry ? token => registry(id, token) : null;
+            options.FounderCount = FounderCount;
+        };
+        IPeers network = Registry is null ? Network.Connect(id) : new AddressedPeers(Network.Connect(id));
+        return Replicas[id] = _latest = machine.Start(network, Peers(peers));
     }
 
     /// <summary>Starts three replicas, and waits until all serve.</summary>

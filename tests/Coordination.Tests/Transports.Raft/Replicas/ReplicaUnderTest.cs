@@ -52,6 +52,9 @@ internal sealed class ReplicaUnderTest(Simulation simulation, byte id = 1, TimeP
     /// <summary>What files of the log are prepared on; null to make each when it is needed.</summary>
     public IWorkScheduler? PreparesOn { get; init; }
 
+    /// <summary>Changes its options from the next start on.</summary>
+    public Action<RaftReplicaOptions>? Configure { get; set; }
+
     /// <summary>What it has said, over all starts.</summary>
     public RecordingLogger Log { get; } = new();
 
@@ -76,6 +79,7 @@ internal sealed class ReplicaUnderTest(Simulation simulation, byte id = 1, TimeP
                 ShareOfTree = ShareOfTree,
             },
         };
+        Configure?.Invoke(options);
         var storage = new StorageOptions
         {
             SegmentBytes = SegmentBytes,

@@ -1,0 +1,55 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+using Coordination.Transports.Raft.Peers;
+
+namespace Coordination.Transports.Raft.Replicas;
+
+/// <summary>Finds the member that has an address of this machine.</summary>
+internal static class LocalPeer
+{
+    public static RaftPeer Find(IReadOnlyList<RaftPeer> members) => Find(
+        members,
+        [
+            .. NetworkInterface.GetAllNetworkInterfaces()
+                .SelectMany(card => card.GetIPProperties().UnicastAddresses).Select(unicast => unicast.Address),
+        ],
+        Dns.GetHostAddresses);
+
+    /// <param name="members">All members.</param>
+    /// <param name="own">The addresses of this machine.</param>
+    /// <param name="resolve">Resolves a host name.</param>
+    public static RaftPeer Find(IReadOnlyList<RaftPeer> members, IPAddress[] own, Func<string, IPAddress[]> resolve)
+    {
+        // Debian resolves the machine's own name to a loopback address that no interface lists.
+        RaftPeer[] local =
+        [
+            .. members.Where(member => AddressesOf(PeerAddress.HostOf(member.Address), resolve)
+                .Any(address => IPAddress.IsLoopback(address) || own.Contains(address))),
+        ];
+        return local switch
+        {
+            [RaftPeer one] => one,
+            [] => throw new InvalidOperationException(
+                $"None of the members {Describe(members)} has an address of this machine, which has "
+                + $"{string.Join(", ", own.Select(address => address.ToString()))}."),
+            _ => throw new InvalidOperationException(
+                $"The members {Describe(local)} all have addresses of this machine. Give each replica its number."),
+        };
+    }
+
+    private static IPAddress[] AddressesOf(string host, Func<string, IPAddress[]> resolve)
+    {
+        try
+        {
+            return IPAddress.TryParse(host, out IPAddress? address) ? [address] : resolve(host);
+        }
+        catch (SocketException)
+        {
+            return []; // A member that is not started yet may have no name.
+        }
+    }
+
+    private static string Describe(IEnumerable<RaftPeer> members) =>
+        string.Join(", ", members.Select(member => $"{member.Id}={member.Address}"));
+}

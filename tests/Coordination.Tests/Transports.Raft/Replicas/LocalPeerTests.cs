@@ -1,0 +1,42 @@
+using System.Net;
+using System.Net.Sockets;
+using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Replicas;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>A replica finds its number by the addresses of its machine.</summary>
+public sealed class LocalPeerTests
+{
+    private static readonly RaftPeer[] Members =
+        [new(1, "192.0.2.1:7101"), new(2, "second:7101"), new(3, "unknown:7101"), new(4, "[2001:db8::4]:7101")];
+
+    [Theory]
+    [InlineData("192.0.2.1", 1)]
+    [InlineData("192.0.2.2", 2)]
+    [InlineData("2001:db8::4", 4)]
+    public void The_member_with_an_address_of_the_machine_is_found(string own, byte id) =>
+        Assert.Equal(id, Find("198.51.100.7", own).Id);
+
+    [Fact]
+    public void A_loopback_address_belongs_to_every_machine() =>
+        Assert.Equal(2, RaftPeer.FindLocal([Members[3], new(2, "127.0.1.1:7101")]).Id);
+
+    [Fact]
+    public void Without_such_a_member_all_addresses_are_named() => Assert.Equal(
+        "None of the members 1=192.0.2.1:7101, 2=second:7101, 3=unknown:7101, 4=[2001:db8::4]:7101 has an address of "
+        + "this machine, which has 198.51.100.7.",
+        Assert.Throws<InvalidOperationException>(() => Find("198.51.100.7")).Message);
+
+    [Fact]
+    public void Among_several_none_is_chosen() => Assert.Equal(
+        "The members 1=192.0.2.1:7101, 2=second:7101 all have addresses of this machine. Give each replica its number.",
+        Assert.Throws<InvalidOperationException>(() => Find("192.0.2.1", "192.0.2.2")).Message);
+
+    private static RaftPeer Find(params string[] own) => LocalPeer.Find(
+        Members,
+        [.. own.Select(IPAddress.Parse)],
+        host => host == "second"
+            ? [IPAddress.Parse("192.0.2.22"), IPAddress.Parse("192.0.2.2")]
+            : throw new SocketException((int)SocketError.HostNotFound));
+}

@@ -82,7 +82,6 @@ internal sealed class PeerLink(
                 HangUp();
             if (_stream is not null || TryDial())
                 Send(messages);
-            _usedAt = links.Time.GetTimestamp();
         }
         catch (Exception error)
         {
@@ -182,6 +181,7 @@ internal sealed class PeerLink(
     private void Send(List<PeerMessage> messages)
     {
         Stream stream = _stream!; // Not null: the link is connected.
+        _usedAt = links.Time.GetTimestamp(); // Before the write: afterwards this thread may not run for a while.
         int length = 0;
         foreach (PeerMessage message in messages)
         {

@@ -72,6 +72,9 @@ internal sealed class RaftCore
 
     public LogPosition Last => _state.Log.Last;
 
+    /// <summary>The index of <see cref="Last"/>. Another thread may read it, but may get a wrong number.</summary>
+    public long LastIndex => _state.Log.LastIndex;
+
     /// <summary>The last entry that is known to be committed.</summary>
     public long Commit => _state.Log.Commit;
 

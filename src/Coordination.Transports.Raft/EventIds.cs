@@ -30,4 +30,9 @@ internal static class EventIds
     public const int ClockBehind = 5028;
     public const int DiscoveryFailed = 5040;
     public const int FoundersUnnamed = 5041;
+    public const int LeaderKnown = 5042;
+    public const int LeaderLost = 5043;
+    public const int Leaderless = 5044;
+    public const int CatchesUp = 5045;
+    public const int DiskHangs = 5046;
 }

@@ -19,6 +19,8 @@ internal sealed class ReplicaParts
 
     public SnapshotReceiver Receiver { get; set; } = null!;
 
+    public ReplicaWatch Watch { get; set; } = null!;
+
     /// <summary>Stops all parts. They begin no further messages.</summary>
     public void Stop()
     {

@@ -252,7 +252,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             Log.Torn(_logger, warning);
         RestoredTree restored = RestoredTree.Load(
             _directory, recovered, fault => Log.SnapshotLeftOut(_logger, fault), newest, told);
-        RaftCore core = NewCore(restored, IsAlone ? recovered.Behind(restored.Header.Position) : recovered);
+        RaftCore core = FirstCore.Create(_options, _directory.Identity, restored, recovered, _random);
         _exchanges.Begin(restored.Header.Position.Index);
         if (NamedPeers.Compare(_options, _directory, core.Members) is { } others)
             Log.OtherPeers(_logger, others.Named, others.Members);
@@ -290,6 +290,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             new Reconfigurer(_changes, _roster, Ensemble, time).Serve(_standing);
         parts.Core = new CoreActor(
             core, parts, _exchanges, _roster, _changes, levels, _random.NextInt64(), _scheduler, Fail);
+        parts.Watch = new ReplicaWatch(_options.Replica, core, parts, Ensemble, _logger);
+        _standing.Changed = IsAlone ? null : parts.Watch.OnLed;
         _parts = parts;
 
         Commands.Core = parts.Core;
@@ -307,33 +309,17 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     private void BeginParts(ReplicaParts parts)
     {
         var tick = new CoreMessage(RaftInput.Tick.Instance);
+        TimeSpan interval = IsAlone ? ReplicaWatch.IntervalAlone : _options.Tick;
+        _ticks = _options.TimeProvider.CreateOwnTimer(OnTick, null, IsAlone ? interval : TimeSpan.Zero, interval);
         if (IsAlone)
             parts.Core.Post(tick);
-        else
-            _ticks = _options.TimeProvider.CreateOwnTimer(
-                _ => parts.Core.Post(tick), null, TimeSpan.Zero, _options.Tick);
-    }
 
-    private RaftCore NewCore(RestoredTree restored, RecoveredLog recovered)
-    {
-        var config = new RaftConfig
+        void OnTick(object? state)
         {
-            Id = _options.Replica,
-            Incarnation = _directory.Identity.Incarnation,
-            EntriesKeptBehindSnapshot = IsAlone ? 0 : _options.Snapshots.EntriesKept,
-            IsAlone = IsAlone,
-
-            // ReplicaLog limits the pending commands of each replica's own clients instead.
-            MostUncommittedEntries = int.MaxValue,
-            MostUncommittedBytes = long.MaxValue,
-        };
-        var state = new RestoredState(
-            recovered.HardState,
-            restored.Header.Position,
-            recovered.Last.Index > 0 && restored.Header.Position.Index == 0 ? null : restored.Header.Members,
-            recovered.OlderSnapshot,
-            recovered.Entries);
-        return new RaftCore(config, state, (ulong)_random.NextInt64());
+            if (!IsAlone)
+                parts.Core.Post(tick);
+            parts.Watch.Look(interval);
+        }
     }
 
     private void OnRemoved()

@@ -27,12 +27,16 @@ internal sealed class Standing(
     /// <summary>Further work that a leader does with every tick.</summary>
     public Action? Upkeep { get; set; }
 
+    /// <summary>Called when the role, the term or the leader has changed.</summary>
+    public Action<ApplierMessage.Led>? Changed { get; set; }
+
     /// <summary>Whether this replica knows a leader, and has applied the first entry of that leader's term.</summary>
     public bool HasCaughtUp => _led.Leader != 0 && _appliedTerm == _led.Term;
 
     public void OnLed(ApplierMessage.Led led)
     {
         _led = led;
+        Changed?.Invoke(led);
         if (HasCaughtUp)
             Begin();
     }

@@ -1,0 +1,34 @@
+using Coordination.Raft;
+using Coordination.Transports.Raft.Storage;
+
+namespace Coordination.Transports.Raft.Replicas;
+
+/// <summary>Creates the core with which a replica starts, from its snapshot and its log.</summary>
+internal static class FirstCore
+{
+    public static RaftCore Create(
+        RaftReplicaOptions options, ReplicaIdentity own, RestoredTree restored, RecoveredLog recovered, Random random)
+    {
+        bool isAlone = options.Peers.Count == 0;
+        if (isAlone)
+            recovered = recovered.Behind(restored.Header.Position);
+        var config = new RaftConfig
+        {
+            Id = options.Replica,
+            Incarnation = own.Incarnation,
+            EntriesKeptBehindSnapshot = isAlone ? 0 : options.Snapshots.EntriesKept,
+            IsAlone = isAlone,
+
+            // ReplicaLog limits the pending commands of each replica's own clients instead.
+            MostUncommittedEntries = int.MaxValue,
+            MostUncommittedBytes = long.MaxValue,
+        };
+        var state = new RestoredState(
+            recovered.HardState,
+            restored.Header.Position,
+            recovered.Last.Index > 0 && restored.Header.Position.Index == 0 ? null : restored.Header.Members,
+            recovered.OlderSnapshot,
+            recovered.Entries);
+        return new RaftCore(config, state, (ulong)random.NextInt64());
+    }
+}

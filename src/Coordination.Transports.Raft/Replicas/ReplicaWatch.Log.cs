@@ -1,0 +1,41 @@
+using Microsoft.Extensions.Logging;
+
+namespace Coordination.Transports.Raft.Replicas;
+
+internal sealed partial class ReplicaWatch
+{
+    private static partial class Log
+    {
+        [LoggerMessage(
+            EventIds.LeaderKnown,
+            LogLevel.Information,
+            "Replica {Self} knows replica {Leader} as the leader of term {Term}.")]
+        public static partial void Led(ILogger logger, byte self, byte leader, long term);
+
+        [LoggerMessage(
+            EventIds.LeaderLost,
+            LogLevel.Information,
+            "Replica {Self} has no leader any more. Replica {Leader} has led in term {Term}.")]
+        public static partial void LeaderLost(ILogger logger, byte self, byte leader, long term);
+
+        [LoggerMessage(
+            EventIds.Leaderless,
+            LogLevel.Warning,
+            "Replica {Self} has taken no write for {Seconds} s, and knows no leader. Most of the voting members must "
+            + "run and reach each other.")]
+        public static partial void Leaderless(ILogger logger, byte self, long seconds);
+
+        [LoggerMessage(
+            EventIds.CatchesUp,
+            LogLevel.Warning,
+            "Replica {Self} has taken no write for {Seconds} s. It must catch up with the log of replica {Leader}, "
+            + "which leads, and has applied the entries up to {Applied}.")]
+        public static partial void Behind(ILogger logger, byte self, long seconds, byte leader, long applied);
+
+        [LoggerMessage(
+            EventIds.DiskHangs,
+            LogLevel.Warning,
+            "Replica {Self} has waited {Seconds} s for its disk to write and sync entry {Index}.")]
+        public static partial void DiskHangs(ILogger logger, byte self, long seconds, long index);
+    }
+}

@@ -1,0 +1,69 @@
+using Coordination.Ensemble;
+using Coordination.Raft;
+using Microsoft.Extensions.Logging;
+
+namespace Coordination.Transports.Raft.Replicas;
+
+/// <summary>
+/// Logs who leads, and why clients wait. It looks at the replica from a timer, because the part that hangs can report
+/// nothing. It counts looks instead of reading the clock, so a pause of the process is not taken for a slow disk.
+/// </summary>
+/// <param name="self">The number of this replica.</param>
+/// <param name="core">The core. Only its numbers are read, while it works.</param>
+/// <param name="parts">The parts of the replica.</param>
+/// <param name="ensemble">The ensemble that serves the clients.</param>
+/// <param name="logger">The logger.</param>
+internal sealed partial class ReplicaWatch(
+    byte self, RaftCore core, ReplicaParts parts, CoordinationEnsemble ensemble, ILogger logger)
+{
+    /// <summary>The time between two looks at a replica without a cluster, which has no ticks.</summary>
+    public static readonly TimeSpan IntervalAlone = TimeSpan.FromSeconds(1);
+
+    private static readonly TimeSpan SlowDisk = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan LongSuspension = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Repetition = TimeSpan.FromMinutes(1);
+
+    private TimeSpan _unsynced;
+    private TimeSpan _suspended;
+    private long _awaitedAfter = -1; // The stable index at the last look; -1 if no entry waited for the disk.
+    private (long Term, byte Leader) _told;
+
+    /// <summary>Logs a change of the leader. Call it on the applier's thread.</summary>
+    public void OnLed(ApplierMessage.Led led)
+    {
+        if (led.Leader == _told.Leader && (led.Leader == 0 || led.Term == _told.Term))
+            return;
+        if (led.Leader == 0)
+            Log.LeaderLost(logger, self, _told.Leader, _told.Term);
+        else
+            Log.Led(logger, self, led.Leader, led.Term);
+        _told = (led.Term, led.Leader);
+    }
+
+    /// <summary>Looks at the replica. It waits for no lock.</summary>
+    /// <param name="interval">The time between two looks.</param>
+    public void Look(TimeSpan interval)
+    {
+        long stable = core.Stable;
+        if (IsDue(ref _unsynced, stable == _awaitedAfter, interval, SlowDisk))
+            Log.DiskHangs(logger, self, (long)_unsynced.TotalSeconds, stable + 1);
+        _awaitedAfter = core.LastIndex > stable ? stable : -1;
+
+        if (!IsDue(ref _suspended, ensemble.IsSuspended, interval, LongSuspension))
+            return;
+        if (core.Leader is > 0 and byte leader)
+            Log.Behind(logger, self, (long)_suspended.TotalSeconds, leader, parts.Applier.Applied);
+        else
+            Log.Leaderless(logger, self, (long)_suspended.TotalSeconds);
+    }
+
+    /// <summary>Adds to the time that a state has lasted. True when the patience ends, and then every minute.</summary>
+    private static bool IsDue(ref TimeSpan lasted, bool lasts, TimeSpan interval, TimeSpan patience)
+    {
+        TimeSpan before = lasted;
+        lasted = lasts ? lasted + interval : TimeSpan.Zero;
+        return Warnings(lasted) > Warnings(before);
+
+        long Warnings(TimeSpan time) => time < patience ? 0 : 1 + ((time - patience).Ticks / Repetition.Ticks);
+    }
+}

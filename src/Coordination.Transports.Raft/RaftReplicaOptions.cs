@@ -1,4 +1,5 @@
 using Coordination.Ensemble;
+using Coordination.Raft.Members;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Work;
@@ -63,6 +64,8 @@ public sealed class RaftReplicaOptions : EnsembleOptions
             faults.AddError($"Tick is {Tick}; it must be from {ShortestTick} to {LongestTick}.");
         foreach (RaftPeer peer in Peers.Where(peer => peer.Id == 0 || !PeerAddress.IsValid(peer.Address)))
             faults.AddError($"Peers has {peer.Id}={peer.Address}; each needs a number from 1, and host:port.");
+        if (Peers.Count > Membership.MostMembers || Peers.Any(peer => peer.Id > MostReplicas))
+            faults.AddError($"Peers may name {Membership.MostMembers} members, with numbers up to {MostReplicas}.");
         if (Peers.Count > 0 && Peers.Count(peer => peer.Id == Replica) != 1)
             faults.AddError($"Peers must name this replica once, under its number {Replica}.");
         int voters = Peers.Count(peer => !peer.IsObserver);

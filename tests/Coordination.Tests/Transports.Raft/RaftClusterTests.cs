@@ -102,6 +102,20 @@ public sealed class RaftClusterTests : IDisposable
         Assert.Equal(fault, Assert.Throws<OptionsValidationException>(() => RaftReplica.Start(options)).Message);
     }
 
+    // Such founders would all start, and then fail to write their first entry, or wait for one that cannot start.
+    [Theory]
+    [InlineData(65, 65)]
+    [InlineData(2, 255)]
+    public void More_members_than_a_cluster_can_have_are_refused(int count, byte last)
+    {
+        RaftPeer[] peers = [.. Enumerable.Range(1, count - 1).Append(last).Select(id =>
+            _members[0] with { Id = (byte)id, IsObserver = id > 1 })];
+
+        var refused = Assert.Throws<OptionsValidationException>(() => Start(_members[0], peers, find: null));
+
+        Assert.Equal("Peers may name 64 members, with numbers up to 254.", refused.Message);
+    }
+
     private RaftReplica Start(RaftPeer member) => Start(member, _members, find: null);
 
     private RaftReplica Start(RaftPeer member, RaftPeer[] peers, Registry? find) => RaftReplica.Start(new()

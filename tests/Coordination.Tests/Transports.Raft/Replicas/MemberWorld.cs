@@ -29,6 +29,9 @@ internal sealed class MemberWorld(Simulation simulation)
     /// <summary>See <see cref="RaftReplicaOptions.Tick"/>.</summary>
     public TimeSpan Tick { get; init; } = new RaftReplicaOptions().Tick;
 
+    /// <inheritdoc cref="ReplicaUnderTest.EntriesPerDigest" />
+    public int EntriesPerDigest { get; init; } = 16;
+
     /// <summary>The session time-out of clients.</summary>
     public TimeSpan SessionTimeout { get; init; } = new CoordinationClientOptions().SessionTimeout;
 
@@ -52,7 +55,10 @@ internal sealed class MemberWorld(Simulation simulation)
     public static RaftPeer[] Peers(params byte[] ids) => [.. ids.Select(id => new RaftPeer(id, $"host{id}:1"))];
 
     /// <summary>Starts a replica with what its disk has; a new one with an empty one.</summary>
-    public RunningReplica Start(byte id, params byte[] peers)
+    public RunningReplica Start(byte id, params byte[] peers) => Start(id, Peers(peers));
+
+    /// <inheritdoc cref="Start(byte, byte[])" />
+    public RunningReplica Start(byte id, IReadOnlyList<RaftPeer> peers)
     {
         if (!_machines.TryGetValue(id, out ReplicaUnderTest? machine))
         {
@@ -60,6 +66,7 @@ internal sealed class MemberWorld(Simulation simulation)
             {
                 AllowsReconfiguration = AllowsReconfiguration,
                 Tick = Tick,
+                EntriesPerDigest = EntriesPerDigest,
             };
             _machines.Add(id, machine);
         }
@@ -72,7 +79,7 @@ internal sealed class MemberWorld(Simulation simulation)
             options.FounderCount = FounderCount;
         };
         IPeers network = Registry is null ? Network.Connect(id) : new AddressedPeers(Network.Connect(id));
-        return Replicas[id] = _latest = machine.Start(network, Peers(peers));
+        return Replicas[id] = _latest = machine.Start(network, peers);
     }
 
     /// <summary>Starts three replicas, and waits until all serve.</summary>

@@ -14,7 +14,7 @@ internal sealed class SnapshotFileWriter(IStorage storage, string directory, str
     : IDisposable
 {
     // The file is synced in pieces of this size, because the log uses the same disk and waits for each sync.
-    private const int PieceBytes = 4 << 20;
+    private const int PieceBytes = 1 << 20;
 
     private readonly IStorageFile _file = storage.Create(unfinishedName);
     private long _synced;

@@ -15,7 +15,13 @@ internal sealed class RaftLog
     /// <summary>The approximate size of an entry in memory without its payload, in bytes.</summary>
     private const int EntryBytes = 64;
 
-    private const int LeastCompacted = 1_024;
+    private const int LeastCompacted = 768;
+
+    /// <summary>
+    /// The most entries in an array of less than 85,000 bytes. The garbage collector takes a larger array for old, and
+    /// keeps copying the payloads in it long after it was dropped.
+    /// </summary>
+    private const int MostInYoungArray = 2_100;
 
     private Entry[] _entries;
     private int _count;
@@ -144,7 +150,7 @@ internal sealed class RaftLog
     public void CompactSeldom()
     {
         if (Applied - Start.Index >= Math.Max(LeastCompacted, _count / 2))
-            Compact(Applied);
+            MoveTo(new(Applied, TermAt(Applied)), Math.Max(MostInYoungArray, 2 * (int)(LastIndex - Applied)));
     }
 
     /// <summary>Replaces all entries by a snapshot.</summary>

@@ -34,6 +34,9 @@ internal sealed class CoreActor(
     // Far below the limit of a link. Above that limit messages are dropped, and the leader counts as unreachable.
     private const long MostBytesHandedOn = 8 << 20;
 
+    // The garbage collector takes an array of 85,000 bytes for old, and would keep its commands long after their end.
+    private const int MostAwaitedAtOnce = 512;
+
     private readonly List<Proposed> _awaited = [];
     private readonly OwnCommands _own = new();
     private readonly Openings _openings = new();
@@ -81,10 +84,7 @@ internal sealed class CoreActor(
                 Add(message.Wanted);
         }
 
-        // The applier must know these commands before one of them is committed.
-        if (_awaited.Count > 0)
-            parts.Applier.Post(new ApplierMessage.Awaited([.. _awaited]), canWait: true);
-        _awaited.Clear();
+        TellAwaited();
         _handOver.Continue();
         HandOn();
         TakeOutputs();
@@ -149,6 +149,16 @@ internal sealed class CoreActor(
         _awaited.Add(wanted);
         _openings.Add(wanted);
         _own.Add(new Proposal(wanted.Number, EntryKind.Command, wanted.Payload));
+        if (_awaited.Count == MostAwaitedAtOnce)
+            TellAwaited();
+    }
+
+    /// <summary>The applier must know the commands before one of them is committed.</summary>
+    private void TellAwaited()
+    {
+        if (_awaited.Count > 0)
+            parts.Applier.Post(new ApplierMessage.Awaited([.. _awaited]), canWait: true);
+        _awaited.Clear();
     }
 
     private void Sync(long number, object? origin)

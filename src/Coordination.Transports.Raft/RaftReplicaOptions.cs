@@ -144,7 +144,7 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// <summary>The newest feature level of this version. Tests set it to imitate another version.</summary>
     internal byte FeatureLevel { get; set; } = FeatureLevels.Newest;
 
-    internal SnapshotPolicy Snapshots { get; set; } = SnapshotPolicy.Default;
+    internal SnapshotPolicy Snapshots { get; set; } = SnapshotPolicy.Production;
 
     /// <summary>Called with each command before it is applied; for simulations.</summary>
     internal Action<ClusterOrigin, Tree.Commands.Command>? Applied { get; set; }

@@ -13,13 +13,13 @@ internal sealed class RaftLog
     private const int EntryOverhead = 16;
 
     /// <summary>The approximate size of an entry in memory without its payload, in bytes.</summary>
-    private const int EntryBytes = 64;
+    private const int EntryBytes = 40;
 
     private const int LeastCompacted = 768;
 
     /// <summary>
-    /// The most entries in an array of less than 85,000 bytes. The garbage collector takes a larger array for old, and
-    /// keeps copying the payloads in it long after it was dropped.
+    /// The most entries in an array of less than 85,000 bytes. The garbage collector puts a larger array into the
+    /// oldest generation, which keeps its payloads long after the log has dropped it.
     /// </summary>
     private const int MostInYoungArray = 2_100;
 

@@ -113,15 +113,20 @@ internal static class ActorThread
     public static void RunGathered()
     {
         List<IActor> woken = _woken ?? throw new InvalidOperationException("This thread does not gather.");
-        while (TakeNext(woken) is { } actor)
+        try
         {
-            if (TryFinishQuickly(actor))
-                continue;
-            woken.Insert(0, actor);
-            break;
+            while (TakeNext(woken) is { } actor)
+            {
+                if (TryFinishQuickly(actor))
+                    continue;
+                woken.Insert(0, actor);
+                return;
+            }
         }
-
-        EndGathering();
+        finally
+        {
+            EndGathering();
+        }
     }
 
     private static bool TryFinishQuickly(IActor actor)

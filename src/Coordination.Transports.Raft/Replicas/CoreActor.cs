@@ -34,7 +34,8 @@ internal sealed class CoreActor(
     // Far below the limit of a link. Above that limit messages are dropped, and the leader counts as unreachable.
     private const long MostBytesHandedOn = 8 << 20;
 
-    // The garbage collector takes an array of 85,000 bytes for old, and would keep its commands long after their end.
+    // So that their array has less than 85,000 bytes. The garbage collector puts a larger one into the oldest
+    // generation, which keeps the commands long after their end.
     private const int MostAwaitedAtOnce = 512;
 
     private readonly List<Proposed> _awaited = [];

@@ -18,7 +18,7 @@ namespace Coordination.Transports.Raft.Replicas;
 internal sealed record SnapshotPolicy(
     long Entries = 100_000, long Bytes = 64 << 20, int EntriesKept = 10_000, int EntriesPerDigest = 1_024)
 {
-    // What a snapshot has of a znode besides its name and data.
+    // The size of a znode in a snapshot, without its name and data.
     private const int StatBytes = 48;
 
     /// <summary>
@@ -26,7 +26,7 @@ internal sealed record SnapshotPolicy(
     /// snapshots cost each write the same, however large the tree is (Raft thesis §5.1.3). A longer log would delay the
     /// start.
     /// </summary>
-    public static SnapshotPolicy Default { get; } = new() { ShareOfTree = 0.5 };
+    public static SnapshotPolicy Production { get; } = new() { ShareOfTree = 0.5 };
 
     /// <summary>The least size of the new entries before a snapshot, as a share of the tree.</summary>
     public double ShareOfTree { get; init; }

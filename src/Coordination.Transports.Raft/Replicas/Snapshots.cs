@@ -59,7 +59,7 @@ internal sealed class Snapshots(
             Take();
     }
 
-    /// <summary>Takes a snapshot that another member or a full disk waits for.</summary>
+    /// <summary>Takes a snapshot at full speed, because another member needs it or the disk is nearly full.</summary>
     public void TakeAtOnce()
     {
         Take();

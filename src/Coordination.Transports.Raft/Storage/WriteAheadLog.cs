@@ -257,23 +257,19 @@ internal sealed class WriteAheadLog : IDisposable
             ? _state.NewerSnapshot.Index : _state.OlderSnapshot.Index;
         int first = Math.Max(0, _segments.FindLastIndex(segment => segment.State.Last.Index <= needed));
         _segments.RemoveRange(0, first);
-        foreach (string file in _directory.Storage.List(SegmentName.Directory))
-        {
-            if (SegmentName.FirstBatch(file) <= _segments[0].LastBatch)
-                Delete($"{SegmentName.Directory}/{file}");
-        }
+        List<string> unneeded =
+        [
+            .. _directory.Snapshots.NamesBefore(_state.OlderSnapshot),
+            .. _directory.Storage.List(SegmentName.Directory)
+                .Where(file => SegmentName.FirstBatch(file) <= _segments[0].LastBatch)
+                .Select(file => $"{SegmentName.Directory}/{file}"),
+        ];
 
-        foreach (string snapshot in _directory.Snapshots.NamesBefore(_state.OlderSnapshot))
-            Delete(snapshot);
-        return first > 0;
-    }
-
-    // Writes wait meanwhile. That is worth it only if the next segment needs the room.
-    private void Delete(string name)
-    {
+        // Writes wait while the room is freed, so do that here only if the disk is nearly full.
         if (Shortage is null)
-            _directory.Storage.DeleteWithoutWaiting(name);
+            _directory.Storage.DeleteWithoutWaiting(unneeded);
         else
-            _directory.Storage.Delete(name);
+            unneeded.ForEach(_directory.Storage.Delete);
+        return first > 0;
     }
 }

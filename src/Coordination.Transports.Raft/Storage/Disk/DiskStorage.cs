@@ -9,6 +9,9 @@ internal sealed class DiskStorage(string root) : IStorage
     // Open files can be renamed and deleted, because segments are renamed while they are written.
     private const FileShare Shared = FileShare.ReadWrite | FileShare.Delete;
 
+    // The most deleted files that stay open for a moment. The application needs file handles too.
+    private const int MostHeld = 64;
+
     private readonly string _root = Path.TrimEndingDirectorySeparator(Path.GetFullPath(root));
 
     public string Locate(string name) => name.Length == 0 ? _root : Path.Combine(_root, name);
@@ -52,26 +55,22 @@ internal sealed class DiskStorage(string root) : IStorage
     });
 
     // The system frees a deleted file when its last handle is closed.
-    public void DeleteWithoutWaiting(string name)
+    public void DeleteWithoutWaiting(List<string> names)
     {
-        IStorageFile? held = null;
+        List<IStorageFile> held = [];
         try
         {
-            held = Open(name);
-        }
-        catch (StorageException)
-        {
-            // A file that cannot be opened may still be deleted.
-        }
-
-        try
-        {
-            Delete(name);
+            foreach (string name in names)
+            {
+                if (held.Count < MostHeld && TryOpen(name) is { } file)
+                    held.Add(file);
+                Delete(name);
+            }
         }
         finally
         {
-            if (held is not null)
-                WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(held.Dispose));
+            if (held.Count > 0)
+                WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(() => held.ForEach(file => file.Dispose())));
         }
     }
 
@@ -119,6 +118,18 @@ internal sealed class DiskStorage(string root) : IStorage
         else
             Directory.CreateDirectory(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         Posix.SyncDirectory(parent);
+    }
+
+    private IStorageFile? TryOpen(string name)
+    {
+        try
+        {
+            return Open(name);
+        }
+        catch (StorageException)
+        {
+            return null; // A file that cannot be opened can still be deleted.
+        }
     }
 
     private T Do<T>(string name, string done, Func<string, T> action)

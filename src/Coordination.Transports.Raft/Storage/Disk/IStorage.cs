@@ -25,9 +25,9 @@ internal interface IStorage
     void Delete(string name);
 
     /// <summary>
-    /// Deletes a file if it exists, without waiting until its room is free. To free 150 MB takes some 30 ms.
+    /// Deletes the files that exist, without waiting until their room is free. To free 150 MB takes some 30 ms.
     /// </summary>
-    void DeleteWithoutWaiting(string name) => Delete(name);
+    void DeleteWithoutWaiting(List<string> names) => names.ForEach(Delete);
 
     /// <summary>
     /// The names of the files in a directory, without the directory's own name; empty if the directory does not exist.

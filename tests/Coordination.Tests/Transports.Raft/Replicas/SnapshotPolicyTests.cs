@@ -15,7 +15,7 @@ public sealed class SnapshotPolicyTests
     [InlineData(int.MaxValue, 1L << 40, int.MaxValue / 2, 601_295_421_416)]
     public void The_log_of_a_large_tree_grows_to_half_of_it(int znodes, long bytes, long entries, long logBytes)
     {
-        SnapshotPolicy limits = SnapshotPolicy.Default.For(znodes, bytes);
+        SnapshotPolicy limits = SnapshotPolicy.Production.For(znodes, bytes);
 
         Assert.Equal((entries, logBytes), (limits.Entries, limits.Bytes));
     }

@@ -27,13 +27,13 @@ public sealed class DiskStorageTests : IDisposable
     }
 
     [Fact]
-    public void A_file_that_is_deleted_without_waiting_has_no_name_at_once()
+    public void Files_that_are_deleted_without_waiting_have_no_names_at_once()
     {
+        List<string> names = [.. Enumerable.Range(0, 100).Select(i => $"log/{i}")];
         _storage.CreateDirectory("log");
-        _storage.Create("log/old").Dispose();
+        names.ForEach(name => _storage.Create(name).Dispose());
 
-        _storage.DeleteWithoutWaiting("log/old");
-        _storage.DeleteWithoutWaiting("log/missing");
+        _storage.DeleteWithoutWaiting(["log/missing", .. names]);
 
         Assert.Empty(_storage.List("log"));
     }

@@ -93,21 +93,23 @@ internal sealed class FaultyDisk
 
     /// <summary>
     /// The power is gone, and the process with it: of each file a drawn number of the writes that no sync has covered
-    /// is there, and the next one in part.
+    /// is there, and the next one in part. Or the disk had its own order, and any of their sectors are there.
     /// </summary>
     public void LoseUnsynced(Random random)
     {
         foreach (FileInfo undo in _kept.GetFiles("*.undo"))
         {
             string path = Path.ChangeExtension(undo.FullName, "file");
-            if (File.Exists(path))
-                LoseUnsynced(path, Writes(undo), random);
+            if (File.Exists(path) && random.Next(2) == 0)
+                LoseLastWrites(path, Writes(undo), random);
+            else if (File.Exists(path))
+                LoseSectors(path, Writes(undo), random);
             File.Delete(path);
             undo.Delete();
         }
     }
 
-    private static void LoseUnsynced(string path, List<ReplacedBytes> writes, Random random)
+    private static void LoseLastWrites(string path, List<ReplacedBytes> writes, Random random)
     {
         using FileStream file = File.Open(path, FileMode.Open, FileAccess.ReadWrite);
         int stay = random.Next(writes.Count + 1);
@@ -119,6 +121,29 @@ internal sealed class FaultyDisk
             if (kept < write.Bytes.Length)
                 file.Write(write.Bytes.AsSpan(kept));
             file.SetLength(Math.Max(write.Length, kept == 0 ? 0 : write.Offset + kept));
+        }
+    }
+
+    // Each sector goes back to what it was after a drawn number of the writes. What a file has gained is zeros then.
+    private static void LoseSectors(string path, List<ReplacedBytes> writes, Random random)
+    {
+        using FileStream file = File.Open(path, FileMode.Open, FileAccess.ReadWrite);
+        var stay = new Dictionary<long, int>();
+        for (int i = writes.Count - 1; i >= 0; i--)
+        {
+            ReplacedBytes write = writes[i];
+            byte[] before = new byte[write.Count];
+            write.Bytes.CopyTo(before, 0);
+            for (int at = 0, length; at < write.Count; at += length)
+            {
+                (long sector, long within) = Math.DivRem(write.Offset + at, SectorBytes);
+                length = (int)Math.Min(write.Count - at, SectorBytes - within);
+                stay.TryAdd(sector, random.Next(writes.Count + 1));
+                if (i < stay[sector])
+                    continue;
+                file.Position = write.Offset + at;
+                file.Write(before, at, length);
+            }
         }
     }
 

@@ -4,7 +4,10 @@ using Coordination.Requests;
 
 namespace Coordination.Load.Growth;
 
-/// <summary>Znodes of 100 bytes. Each operation takes a znode, or a parent, at random from the whole tree.</summary>
+/// <summary>
+/// Znodes of 100 bytes. Each operation takes a znode, or a parent, at random from the whole tree. Gets and sets are
+/// also measured on the same few znodes again and again. The difference is the cost of misses in caches.
+/// </summary>
 /// <param name="name">The heading of its rows.</param>
 /// <param name="perParent">The number of children of each parent.</param>
 internal sealed class GrowingZnodes(string name, int perParent) : IGrowing
@@ -15,6 +18,8 @@ internal sealed class GrowingZnodes(string name, int perParent) : IGrowing
     // Few enough that the smallest tree only doubles.
     private const int Created = 1_000;
 
+    private const int Few = 1_000;
+
     private readonly byte[] _data = new byte[100];
     private readonly Random _random = new(1);
     private int _count;
@@ -23,7 +28,8 @@ internal sealed class GrowingZnodes(string name, int perParent) : IGrowing
 
     public IReadOnlyList<int> Sizes { get; } = [1_000, 10_000, 100_000, 1_000_000];
 
-    public IReadOnlyList<string> Operations { get; } = ["get", "set", "create", "delete"];
+    public IReadOnlyList<string> Operations { get; } =
+        ["get", "set", $"get, of the same {Few:N0}", $"set, of the same {Few:N0}", "create", "delete"];
 
     public double[] Measure(IPEndPoint server, int size, CostMeter meter)
     {
@@ -37,6 +43,7 @@ internal sealed class GrowingZnodes(string name, int perParent) : IGrowing
         [
             .. meter.Measure(() => client.AskAll(gets)),
             .. meter.Measure(() => client.AskAll(sets)),
+            .. meter.Measure(() => client.AskAll(AgainAndAgain(gets)), () => client.AskAll(AgainAndAgain(sets))),
             .. meter.Measure(Create, () => client.AskAll(deletes)),
         ];
 
@@ -53,6 +60,9 @@ internal sealed class GrowingZnodes(string name, int perParent) : IGrowing
     {
         // The znodes end with the server.
     }
+
+    private static IEnumerable<byte[]> AgainAndAgain(byte[][] requests) =>
+        Enumerable.Range(0, Drawn / 2).Select(i => requests[i % Few]);
 
     private IEnumerable<byte[]> GrowTo(int size)
     {

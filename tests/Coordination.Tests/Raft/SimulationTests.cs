@@ -10,7 +10,7 @@ public sealed class SimulationTests
     {
         Run(1, TestScale.Cases(120, quick: 40));
         if (TestScale.Factor > 1)
-            Run(FreshSeeds.First, 600 * TestScale.Factor);
+            Run(FreshSeeds.OfCommit, 600 * TestScale.Factor);
     }
 
     private static void Run(ulong first, int seeds)

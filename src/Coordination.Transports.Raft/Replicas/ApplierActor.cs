@@ -76,8 +76,8 @@ internal sealed class ApplierActor(
                     Forget(abandoned.Numbers);
                     break;
                 case ApplierMessage.Synced synced:
-                    _syncs.Add(synced);
-                    EndSyncs();
+                    if (!TryEnd(synced))
+                        _syncs.Add(synced);
                     break;
                 case ApplierMessage.Led led:
                     log.Leads = led.Role == RaftRole.Leader;
@@ -187,6 +187,7 @@ internal sealed class ApplierActor(
         ensemble.Install(restored.Tree);
         snapshots.OnInstalled(restored.Header);
         standing.OnTermApplied(position.Term);
+        EndSyncs();
     }
 
     private void Forget(HashSet<long> abandoned)
@@ -200,13 +201,15 @@ internal sealed class ApplierActor(
 
     private void EndSyncs()
     {
-        for (int i = 0; i < _syncs.Count; i++)
-        {
-            (object? origin, long index) = _syncs[i];
-            if (index > snapshots.Applied.Index)
-                continue;
-            _syncs.RemoveAt(i--);
-            ensemble.CompleteSync(origin!); // Not null: a sync has an origin.
-        }
+        if (_syncs.Count > 0)
+            _syncs.RemoveAll(TryEnd);
+    }
+
+    private bool TryEnd(ApplierMessage.Synced sync)
+    {
+        if (sync.Index > Applied)
+            return false;
+        ensemble.CompleteSync(sync.Origin!); // Not null: a sync has an origin.
+        return true;
     }
 }

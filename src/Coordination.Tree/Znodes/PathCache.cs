@@ -56,11 +56,14 @@ internal sealed class PathCache
     }
 
     /// <summary>Counts a use of the znode that was just found or added, and that is not hot.</summary>
-    public void CountUse(Znode znode, string path)
+    /// <param name="znode">The znode.</param>
+    /// <param name="path">Its path.</param>
+    /// <param name="text">The path as a string. Without it, one is allocated when the znode becomes hot.</param>
+    public void CountUse(Znode znode, ReadOnlySpan<char> path, string? text)
     {
         ref Entry entry = ref EntryOf(znode.PathHash);
         if (path.Length <= LongestHotPath && --entry.UsesLeft == 0)
-            entry.Path = path;
+            entry.Path = text ?? path.ToString();
     }
 
     /// <summary>Returns the kept answer to a get of a znode; null if there is none.</summary>

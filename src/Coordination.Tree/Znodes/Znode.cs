@@ -207,8 +207,12 @@ internal readonly struct Znode
         return At(place);
     }
 
-    public bool IsNamed(ReadOnlySpan<char> name) =>
-        HasAsciiName ? Ascii.Equals(Name, name) : MemoryMarshal.AsBytes(name).SequenceEqual(Name);
+    public bool IsNamed(ReadOnlySpan<char> name)
+    {
+        ref ZnodeHeader header = ref Header;
+        var own = new ReadOnlySpan<byte>(Bytes, _offset + ZnodeHeader.Bytes, header.NameBytes);
+        return header.HasAsciiName ? Ascii.Equals(own, name) : MemoryMarshal.AsBytes(name).SequenceEqual(own);
+    }
 
     /// <summary>Whether both znodes have the same name.</summary>
     public bool IsNamedAs(Znode other) => HasAsciiName == other.HasAsciiName && Name.SequenceEqual(other.Name);

@@ -313,8 +313,7 @@ internal sealed class ZnodeStore
             _found.Add(znode = found, slot);
         }
 
-        if (text is not null)
-            _found.CountUse(znode, text);
+        _found.CountUse(znode, path, text);
         return znode;
     }
 
@@ -342,13 +341,14 @@ internal sealed class ZnodeStore
         int end = path.Length;
         while (true)
         {
-            int slash = end - znode.NameLength - 1;
+            ref readonly ZnodeHeader header = ref znode.Fields;
+            int slash = end - header.NameLength - 1;
             if (slash < 0 || path[slash] != '/' || !znode.IsNamed(path[(slash + 1)..end]))
                 return false;
-            bool isTop = znode.ParentSlot == RootSlot;
+            bool isTop = header.ParentSlot == RootSlot;
             if (isTop || slash == 0)
                 return isTop && slash == 0;
-            znode = _slots[znode.ParentSlot];
+            znode = _slots[header.ParentSlot];
             end = slash;
         }
     }

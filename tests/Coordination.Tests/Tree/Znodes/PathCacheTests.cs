@@ -97,7 +97,7 @@ public sealed class PathCacheTests
 
         for (int uses = 1; uses < 6; uses++)
         {
-            cache.CountUse(znode, path);
+            cache.CountUse(znode, path, path);
             cache.KeepAnswer(znode, answer);
 
             cache.Find(1, out _, out string? hotPath);

@@ -67,9 +67,10 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
         if (_segments[znode.Segment] is not { } segment)
             return;
 
-        int length = Aligned(znode.RecordBytes);
+        // A multi that fails puts its records back, and they may be counted again.
+        long length = Math.Min(Aligned(znode.RecordBytes), segment.UsedBytes - segment.DeadBytes);
         segment.DeadBytes += length;
-        _diedBytes += length;
+        _diedBytes += Aligned(znode.RecordBytes);
         if (segment != _open)
             _closedDeadBytes += length;
     }

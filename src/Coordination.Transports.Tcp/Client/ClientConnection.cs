@@ -21,7 +21,7 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
     private readonly ManualResetEventSlim _connecting = new();
     private readonly CancellationTokenSource _disposing = new();
     private readonly ReceiveBuffer _received = new();
-    private readonly ClientConnectionRequests _asked = new();
+    private readonly ClientConnectionRequests _asked = new(TimeProvider.System);
     private readonly List<Action> _early = [];
     private ConnectRequest _request;
     private ClientSocket? _socket;

@@ -9,22 +9,27 @@ namespace Coordination.Transports.Tcp.Client;
 /// for credentials, which ZooKeeper answers as soon as it reads them (<c>ZooKeeperServer.processPacket</c>). Guarded by
 /// the connection's gate.
 /// </summary>
-internal sealed class ClientConnectionRequests
+/// <param name="time">The clock.</param>
+internal sealed class ClientConnectionRequests(TimeProvider time)
 {
+    // The callers of a burst make their next requests within this time after its last answer.
+    private static readonly TimeSpan LongestGap = TimeSpan.FromMilliseconds(1);
+
     private readonly Queue<Entry> _requests = new();
     private readonly Queue<Entry> _credentials = new();
 
     // Whether no other request was unanswered when the last one was made.
     private bool _wasAlone = true;
+    private long _burstEndedAt;
 
     /// <summary>Requests that are not answered, credentials not counted.</summary>
     public int Count => _requests.Count;
 
     /// <summary>
-    /// Whether the next request will probably have no company: none is unanswered, and the last one had none. After a
+    /// Whether the next request will probably have no company: none is unanswered, and no burst has just ended. After a
     /// burst its callers usually make the next one, and a send of its first request alone would double the sends.
     /// </summary>
-    public bool ComeOneByOne => Count == 0 && _wasAlone;
+    public bool ComeOneByOne => Count == 0 && (_wasAlone || time.GetElapsedTime(_burstEndedAt) > LongestGap);
 
     /// <summary>Whether the oldest request was refused here.</summary>
     public bool IsRefusedNext => _requests.TryPeek(out Entry next) && next.Refusal is not null;
@@ -64,6 +69,8 @@ internal sealed class ClientConnectionRequests
     public bool TryTake(int wireXid, out Entry entry)
     {
         Queue<Entry> line = wireXid == SpecialXid.Auth ? _credentials : _requests;
+        if (Count == 1 && !_wasAlone)
+            _burstEndedAt = time.GetTimestamp();
         return line.TryDequeue(out entry) && RequestEncoder.WireXidOf(entry.Xid, entry.Asked.WireOp) == wireXid;
     }
 

@@ -77,8 +77,9 @@ public sealed class RaftReplicaOptions : EnsembleOptions
             faults.AddError($"Replica {Replica} is an observer, but with FindPeers 1 to {FounderCount} must vote.");
         if (FindPeers is not null && Peers.Count != 1)
             faults.AddError("With FindPeers, Peers must name this replica and no other.");
-        if (FounderCount is < 1 or > MemberChange.MostVoters)
-            faults.AddError($"FounderCount is {FounderCount}; it must be from 1 to {MemberChange.MostVoters}.");
+        // A single founder would found another cluster whenever it starts with an empty directory.
+        if (FounderCount is < 2 or > MemberChange.MostVoters)
+            faults.AddError($"FounderCount is {FounderCount}; it must be from 2 to {MemberChange.MostVoters}.");
         ValidateOptionsResult result = faults.Build();
         if (result.Failed)
             throw new OptionsValidationException(nameof(RaftReplicaOptions), GetType(), result.Failures);
@@ -102,7 +103,7 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     public Func<CancellationToken, Task<IReadOnlyList<RaftPeer>>>? FindPeers { get; set; }
 
     /// <summary>
-    /// With <see cref="FindPeers"/>, the number of replicas that found the cluster, from 1 to 7. They have the numbers
+    /// With <see cref="FindPeers"/>, the number of replicas that found the cluster, from 2 to 7. They have the numbers
     /// from 1, and all vote. A replica with a higher number waits until it is added. Use the same value on each
     /// founder. Default: 3.
     /// </summary>

@@ -1,4 +1,5 @@
 using Coordination.Diagnostics;
+using Coordination.Work;
 using Microsoft.Extensions.Logging;
 
 namespace Coordination.Ensemble.Internal;
@@ -19,6 +20,12 @@ internal sealed partial class SteadyLogger(ILogger inner) : ILogger
     /// Like <see cref="For"/>, and its lines never block a thread that many clients share.
     /// </summary>
     public static ILogger Apart<T>(ILoggerFactory factory) => ApartLogger.OnSharedThread(For<T>(factory));
+
+    /// <summary>
+    /// Wraps a logger so that its lines block no thread of the library. In a simulation it stays as it is.
+    /// </summary>
+    public static ILogger AlwaysApart(ILogger logger, IWorkScheduler scheduler) =>
+        scheduler == WorkScheduler.ThreadPool ? ApartLogger.Always(logger) : logger;
 
     public IDisposable? BeginScope<TState>(TState state)
         where TState : notnull => inner.BeginScope(state);

@@ -47,8 +47,9 @@ internal sealed class PeerLink(
     private long _usedAt;
 
     /// <summary>The address from which the other replica has dialled. It is tried as well.</summary>
-    public string SeenAt
+    public string? SeenAt
     {
+        get => _seenAt;
         set => _seenAt = value;
     }
 

@@ -114,7 +114,9 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
                 if (routes.TryGetValue(peer.Id, out Route? route) && route.Member != default)
                     continue;
                 Drop(routes, peer.Id);
-                routes.Add(peer.Id, new Route(default, NewLink(peer.Id, [peer.Address])));
+                PeerLink link = NewLink(peer.Id, [peer.Address]);
+                link.SeenAt = route?.Link.SeenAt; // The found address may be out of date.
+                routes.Add(peer.Id, new Route(default, link));
             }
 
             (_routes, _found) = (routes, found.ToDictionary(peer => peer.Id, peer => peer.Address));

@@ -12,7 +12,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="core">The core. Only its numbers are read, while it works.</param>
 /// <param name="parts">The parts of the replica.</param>
 /// <param name="ensemble">The ensemble that serves the clients.</param>
-/// <param name="logger">The logger.</param>
+/// <param name="logger">The logger. It must not block: the applier and the ticks would wait for it.</param>
 internal sealed partial class ReplicaWatch(
     byte self, RaftCore core, ReplicaParts parts, CoordinationEnsemble ensemble, ILogger logger)
 {

@@ -218,7 +218,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         }
         else
         {
-            _switch.Target = _founding = new Founding(_options, _peers, _discovery, own, _tree, Found, Fail);
+            lock (_joining) // It may found the cluster at once, which sets another target.
+                _switch.Target = _founding = new Founding(_options, _peers, _discovery, own, _tree, Found, Fail);
         }
     }
 
@@ -290,7 +291,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             new Reconfigurer(_changes, _roster, Ensemble, time).Serve(_standing);
         parts.Core = new CoreActor(
             core, parts, _exchanges, _roster, _changes, levels, _random.NextInt64(), _scheduler, Fail);
-        parts.Watch = new ReplicaWatch(_options.Replica, core, parts, Ensemble, _logger);
+        ILogger apart = SteadyLogger.AlwaysApart(_logger, _scheduler);
+        parts.Watch = new ReplicaWatch(_options.Replica, core, parts, Ensemble, apart);
         _standing.Changed = IsAlone ? null : parts.Watch.OnLed;
         _parts = parts;
 
@@ -347,6 +349,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         if (Interlocked.CompareExchange(ref _failure, failure, null) is not null)
             return;
         _ticks?.Dispose();
+        _discovery?.Dispose();
         _switch.Target = null;
         _parts?.Stop();
         bool isRemoved = failure is StorageException { Fault: StorageFault.Removed };

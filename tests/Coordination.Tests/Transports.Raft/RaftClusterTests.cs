@@ -86,8 +86,8 @@ public sealed class RaftClusterTests : IDisposable
     [Theory]
     [InlineData(0, 3, false, "With FindPeers, Peers must name this replica and no other.")]
     [InlineData(3, 3, false, "With FindPeers, Peers must name this replica and no other.")]
-    [InlineData(1, 0, false, "FounderCount is 0; it must be from 1 to 7.")]
-    [InlineData(1, 8, false, "FounderCount is 8; it must be from 1 to 7.")]
+    [InlineData(1, 1, false, "FounderCount is 1; it must be from 2 to 7.")]
+    [InlineData(1, 8, false, "FounderCount is 8; it must be from 2 to 7.")]
     [InlineData(1, 3, true, "Replica 1 is an observer, but with FindPeers 1 to 3 must vote.")]
     public void Options_that_contradict_discovery_are_refused(int peers, int founders, bool observes, string fault)
     {

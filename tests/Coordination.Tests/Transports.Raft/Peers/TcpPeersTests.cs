@@ -162,13 +162,40 @@ public sealed class TcpPeersTests
         var heard = new Messages();
         await using TcpPeers second = Start(2, heard);
         string left = LoopbackMembers.Make(1)[0].Address;
-        await using TcpPeers first = Start(1, new Messages(), other: left);
+        var lost = new Messages();
+        await using TcpPeers first = Start(1, lost, other: left);
         first.Connect(new Membership([MemberAt(1, _members[0].Address), MemberAt(2, left)]));
 
         first.Suggest([_members[1]]);
-        first.Send(2, new PeerMessage.Greeting(7, default, 1));
 
-        Assert.Equal(7u, Assert.IsType<PeerMessage.Greeting>(await heard.First).Seeds);
+        Assert.Equal(7u, Assert.IsType<PeerMessage.Greeting>(await GreetAsync(first, lost, 2, heard)).Seeds);
+    }
+
+    [Fact]
+    public async Task A_replica_that_has_dialled_is_reached_although_discovery_has_an_old_address()
+    {
+        var atFirst = new Messages();
+        var atSecond = new Messages();
+        await using TcpPeers first = Start(1, atFirst);
+        await using TcpPeers second = Start(2, atSecond);
+        await GreetAsync(second, atSecond, 1, atFirst);
+
+        first.Suggest([new RaftPeer(2, LoopbackMembers.Make(1)[0].Address)]);
+
+        Assert.IsType<PeerMessage.Greeting>(await GreetAsync(first, atFirst, 2, atSecond));
+    }
+
+    /// <summary>Greets a replica until it has heard something, and returns that.</summary>
+    private async Task<PeerMessage> GreetAsync(TcpPeers from, Messages lost, byte to, Messages heard)
+    {
+        while (!heard.First.IsCompleted)
+        {
+            from.Send(to, new PeerMessage.Greeting(7, default, 1));
+            await Task.WhenAny(heard.First, lost.NextLossAsync());
+            _time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        return await heard.First;
     }
 
     private static Member MemberAt(byte id, string address) => new(id, default, MemberRoles.Voter, address);

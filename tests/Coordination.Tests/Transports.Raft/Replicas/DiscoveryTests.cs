@@ -65,17 +65,22 @@ public sealed class DiscoveryTests
     [Fact]
     public Task A_new_replica_finds_a_cluster_whose_founders_have_left() => Simulation.RunAsync(1, async simulation =>
     {
-        var world = new MemberWorld(simulation) { FounderCount = 1 };
+        var world = new MemberWorld(simulation) { FounderCount = 2 };
         world.Registry = (_, _) => Answer([.. world.Replicas.Keys]);
-        Start(world, 1, 2);
-        await world.AddAsync(2);
-        await world.RemoveAsync(1);
-        await world.StopAsync(1, isLost: true);
-
-        Start(world, 3);
+        Start(world, 1, 2, 3);
+        await world.PassAsync(3_000);
         await world.AddAsync(3);
+        for (byte founder = 1; founder <= 2; founder++)
+        {
+            await world.RemoveAsync(founder);
+            await world.StopAsync(founder, isLost: true);
+        }
 
-        Assert.Equal([2, 3], world.VotersOf(2));
+        Start(world, 4, 1);
+        await world.AddAsync(4);
+
+        Assert.Equal([3, 4], world.VotersOf(3));
+        Assert.Null(world.Replicas[1].Members);
         await world.StopAllAsync();
     });
 

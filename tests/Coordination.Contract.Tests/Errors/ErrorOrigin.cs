@@ -37,7 +37,7 @@ internal sealed record ErrorOrigin(string File, ErrorCode[] Codes, OpCode[] Oper
         new("Coordination.Transports.Raft/Replicas/Reconfigurer.cs",
             [ErrorCode.BadVersion, ErrorCode.BadArguments, ErrorCode.NewConfigNoQuorum, ErrorCode.ConnectionLoss], [],
             "Members are changed by clients only where an option allows it: ReconfigurationTests."),
-        new("Coordination.Transports.Tcp/Client/ClientConnection.cs", [ErrorCode.BadArguments],
+        new("Coordination.Transports.Tcp/Client/AnswerRelay.cs", [ErrorCode.BadArguments],
             [.. Creations, OpCode.SetData, OpCode.SetAcl, OpCode.Multi, OpCode.MultiRead, OpCode.SetWatches2,
                 OpCode.Auth, OpCode.Reconfig]),
 

@@ -30,9 +30,9 @@ internal static class QuickRun
     {
         var hot = new HotZnodes();
         await hot.SetupAsync();
-        await MeasureAsync("get, 1,000 hot of 1 M", 4_000_000, HotZnodes.Hot, hot.GetAsync);
+        await MeasureAsync("get, 1,000 hot of 1 M", 10_000_000, HotZnodes.Hot, hot.GetAsync);
         await MeasureAsync("exists, 1,000 hot of 1 M", 6_000_000, HotZnodes.Hot, hot.ExistsAsync);
-        await MeasureAsync("set, 1,000 hot of 1 M", 1_000_000, HotZnodes.Hot, hot.SetAsync);
+        await MeasureAsync("set, 1,000 hot of 1 M", 2_500_000, HotZnodes.Hot, hot.SetAsync);
         await hot.CleanupAsync();
     }
 
@@ -40,7 +40,7 @@ internal static class QuickRun
     {
         var uniform = new UniformReads();
         await uniform.SetupAsync();
-        await MeasureAsync("get, uniform over 1 M", 1_000_000, UniformReads.ReadsPerCall, uniform.GetAsync);
+        await MeasureAsync("get, uniform over 1 M", 1_500_000, UniformReads.ReadsPerCall, uniform.GetAsync);
         await uniform.CleanupAsync();
     }
 

@@ -21,7 +21,7 @@ internal sealed class PathCache
 
     private const int LeastEntries = 64;
 
-    /// <summary>2.5 MB.</summary>
+    /// <summary>2.5 MB. The kept paths and answers add up to 70 MB, if all are as long as they can be.</summary>
     private const int MostEntries = 1 << 16;
 
     /// <summary>With this many, about nine of ten reads of a small tree find their znode here.</summary>

@@ -25,8 +25,10 @@ internal static class DataUpdate
             return ErrorCode.BadVersion;
 
         int version = Versions.Next(znode.Version);
+        long zxid = context.Zxid.Value;
+        RecordSegments? segments = zxid - znode.Mzxid >= RecordSegments.LongLifeZxids ? tree.Store.Segments : null;
         Znode next =
-            znode.WithData(request.Data.Span, NoData.Is(request.Data), version, context.Zxid.Value, context.TimeMs);
+            znode.WithData(request.Data.Span, NoData.Is(request.Data), version, zxid, context.TimeMs, segments);
         tree.Store.Replace(slot, znode, next);
         tree.Quotas.Charge(request.Path.Value, growth, znodes: 0);
         context.Report(

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace Coordination.Tree.Znodes;
 
-/// <summary>The arrays that the short records of new znodes share.</summary>
+/// <summary>The arrays that short records share, if their znodes are new or seldom set.</summary>
 /// <remarks>
 /// <para>Most znodes outlive several garbage collections. As objects of their own, each would be traced and moved
 /// twice, which stops a server for 25 ms at a time while it creates znodes. The collector does not look into an array
@@ -19,6 +19,12 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
 {
     /// <summary>A longer record has an array of its own, so that a read need not copy its data.</summary>
     public const int LongestRecord = 512;
+
+    /// <summary>
+    /// The number of writes that a record must have outlived for its successor to go into a segment too. The record of
+    /// a znode that is set more often dies before a garbage collection sees it, and costs less as an object.
+    /// </summary>
+    public const int LongLifeZxids = 16_384;
 
     public const int SmallestSegment = 4 << 10;
     public const int LargestSegment = 4 << 20;

@@ -175,12 +175,20 @@ internal readonly struct Znode
     }
 
     /// <summary>Returns the znode after a change of its data. This is the only copy of what a client sent.</summary>
-    public Znode WithData(ReadOnlySpan<byte> data, bool hasNoData, int version, long mzxid, long mtimeMs)
+    /// <param name="data">The data.</param>
+    /// <param name="hasNoData">Whether the data is null.</param>
+    /// <param name="version">The new version.</param>
+    /// <param name="mzxid">The zxid of the change.</param>
+    /// <param name="mtimeMs">The time of the change in milliseconds since the Unix epoch.</param>
+    /// <param name="segments">The arrays to write the record to; null for one of its own.</param>
+    public Znode WithData(
+        ReadOnlySpan<byte> data, bool hasNoData, int version, long mzxid, long mtimeMs, RecordSegments? segments = null)
     {
         int kept = Header.DataOffset;
-        var place = RecordPlace.Own(kept + data.Length);
-        Bytes.AsSpan(_offset, kept).CopyTo(place.Bytes);
-        data.CopyTo(place.Bytes.AsSpan(kept));
+        RecordPlace place = segments?.Reserve(kept + data.Length) ?? RecordPlace.Own(kept + data.Length);
+        Span<byte> record = place.Bytes.AsSpan(place.Offset);
+        Bytes.AsSpan(_offset, kept).CopyTo(record);
+        data.CopyTo(record[kept..]);
         ref ZnodeHeader header = ref new Znode(place).Header;
         header.StoredDataLength = hasNoData ? ZnodeHeader.NoData : data.Length;
         (header.Version, header.Mzxid, header.MtimeMs) = (version, mzxid, mtimeMs);

@@ -41,6 +41,9 @@ internal sealed class Orderer(ZnodeTree tree)
     public Answer<Response> Apply(IRequest request, SessionId session, int attach, int xid, int ackedXid) =>
         Tree.Apply(new Command(new Zxid(++_zxid), NowMs, session, attach, xid, ackedXid, Caller, request), Changes);
 
+    /// <summary>Leaves out zxids, as if other commands had taken them.</summary>
+    public void Skip(int zxids) => _zxid += zxids;
+
     public SessionId Open(bool remembersAnswers = false, byte replica = 1, int timeoutMs = 10_000)
     {
         Answer<Response> answer = Apply(

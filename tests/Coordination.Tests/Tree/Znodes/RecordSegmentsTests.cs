@@ -32,6 +32,7 @@ public sealed class RecordSegmentsTests
         var images = new List<(TreeImage Image, byte[] Written)>();
         for (int step = 0; step < 3_000; step++)
         {
+            tree.Skip(random.Next(RecordSegments.LongLifeZxids / 50));
             Change(tree, model, random);
             string path = PathOf(random.Next(Paths));
             tree.Read(new GetDataRequest(path), out GetDataResponse? answer);
@@ -63,6 +64,38 @@ public sealed class RecordSegmentsTests
         }
 
         Assert.All(Enumerable.Range(0, 1_000), i => Assert.Equal(HundredBytes, _tree.Data(PathOf(50 * i))));
+    }
+
+    [Theory]
+    [InlineData(RecordSegments.LongLifeZxids - 1, false)]
+    [InlineData(RecordSegments.LongLifeZxids, true)]
+    public void A_znode_that_is_seldom_set_stays_in_the_segments(int zxidsLater, bool isInSegment)
+    {
+        _tree.Create("/a", data: HundredBytes);
+        _tree.Skip(zxidsLater - 1);
+
+        _tree.Set("/a", "other");
+
+        Assert.Equal(isInSegment, _state.Store.Find("/a".AsSpan(), out _)?.Segment is > RecordPlace.NoSegment);
+        Assert.Equal("other", _tree.Data("/a"));
+    }
+
+    [Fact]
+    public void Sets_all_over_a_tree_leave_no_memory_behind()
+    {
+        const int Znodes = 2_000;
+        var random = new Random(1);
+        for (int i = 0; i < Znodes; i++)
+            _tree.Create(PathOf(i), data: HundredBytes);
+
+        for (int i = 0; i < 50_000; i++)
+        {
+            _tree.Skip(RecordSegments.LongLifeZxids);
+            _tree.Set(PathOf(random.Next(Znodes)), HundredBytes);
+            AssertSegmentsAreInProportion();
+        }
+
+        Assert.Equal(_tree.Tree.Digest, Read(Write(_tree.Tree.Capture())).Digest);
     }
 
     [Fact]

@@ -24,8 +24,10 @@ internal sealed class PathCache
     /// <summary>2.5 MB. The kept paths and answers add up to 70 MB, if all are as long as they can be.</summary>
     private const int MostEntries = 1 << 16;
 
-    /// <summary>With this many, about nine of ten reads of a small tree find their znode here.</summary>
-    private const int EntriesPerZnode = 4;
+    /// <summary>
+    /// With this many, 19 of 20 znodes of a small tree have an entry of their own. With 4, a get takes 12 ns more.
+    /// </summary>
+    private const int EntriesPerZnode = 16;
 
     /// <summary>A znode that has displaced another one is hot from this use on. Others are hot at once.</summary>
     private const int UsesUntilHot = 4;

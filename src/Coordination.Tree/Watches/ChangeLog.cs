@@ -21,12 +21,13 @@ public sealed class ChangeLog
     private readonly int _mostChanges;
     private readonly long _mostBytes;
 
-    // A ring whose length is a power of two. It grows up to the limit and never shrinks. A change in it has the root as
-    // its path until somebody asks for the change.
-    private Change[] _ring = new Change[64];
+    // A ring whose length is a power of two. It grows up to the limit and never shrinks. It has no references, so the
+    // garbage collector does not look at it.
+    private Entry[] _ring = new Entry[64];
 
-    // The path of each change in the ring.
-    private PathText[] _paths = new PathText[64];
+    // The changes that have an ACL, or that somebody has asked for, at their places in the ring. The path of a change
+    // is the root until somebody asks for it. Null until there is such a change.
+    private Change[]? _whole;
     private readonly PathTexts _texts = new();
     private int _first;
     private long _bytes;
@@ -57,9 +58,10 @@ public sealed class ChangeLog
         {
             ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)index, (uint)Count);
             int place = PlaceOf(index);
-            ref Change change = ref _ring[place];
+            Entry entry = _ring[place];
+            ref Change change = ref WholeAt(place);
             if (change.Path.IsRoot)
-                change = change with { Path = _paths[place].ToPath() };
+                change = change with { Path = _texts.Read(entry.PathAt, entry.PathLength) };
             return ref change;
         }
     }
@@ -70,14 +72,22 @@ public sealed class ChangeLog
     /// </summary>
     public void Add(in Change change)
     {
+        string path = change.Path.Value;
+        _bytes += SizeOf(path.Length);
+        while (Count > 0 && (Count >= _mostChanges || _bytes > _mostBytes))
+            DropOldest();
+        if (Count >= _mostChanges || _bytes > _mostBytes)
+        {
+            (CompleteAbove, _bytes) = (change.Zxid, 0); // It does not fit even alone.
+            return;
+        }
+
         if (Count == _ring.Length)
             Grow();
         int place = PlaceOf(Count++);
-        _ring[place] = change with { Path = ZPath.Root };
-        _paths[place] = _texts.Add(change.Path.Value);
-        _bytes += SizeOf(_paths[place]);
-        while (Count > _mostChanges || _bytes > _mostBytes)
-            DropOldest();
+        _ring[place] = new Entry(change.Zxid, change.Type, _texts.Add(path), path.Length);
+        if (change.Acl is not null || change.ParentAcl is not null)
+            WholeAt(place) = change with { Path = ZPath.Root };
     }
 
     /// <summary>
@@ -103,27 +113,35 @@ public sealed class ChangeLog
         return true;
     }
 
-    private static int SizeOf(in PathText path) => OverheadBytes + 2 * path.Length;
+    private static long SizeOf(int pathLength) => OverheadBytes + (2L * pathLength);
 
     private int PlaceOf(int index) => (_first + index) & (_ring.Length - 1);
 
+    private ref Change WholeAt(int place)
+    {
+        ref Entry entry = ref _ring[place];
+        ref Change change = ref (_whole ??= new Change[_ring.Length])[place];
+        if (!entry.IsWhole)
+            (entry.IsWhole, change) = (true, new Change(entry.Zxid, entry.Type, ZPath.Root));
+        return ref change;
+    }
+
     private void DropOldest()
     {
-        PathText path = _paths[_first];
-        CompleteAbove = _ring[_first].Zxid;
-        _bytes -= SizeOf(path);
-        _ring[_first] = default;
-        _paths[_first] = default;
+        Entry oldest = _ring[_first];
+        CompleteAbove = oldest.Zxid;
+        _bytes -= SizeOf(oldest.PathLength);
+        _texts.DropOldest(oldest.PathLength);
+        if (oldest.IsWhole)
+            WholeAt(_first) = default;
         _first = PlaceOf(1);
         Count--;
-        if (Count == 0 || _paths[_first].Page != path.Page)
-            _texts.Release(path.Page);
     }
 
     private void Grow()
     {
         _ring = Doubled(_ring);
-        _paths = Doubled(_paths);
+        _whole = _whole is null ? null : Doubled(_whole);
         _first = 0;
     }
 
@@ -134,5 +152,11 @@ public sealed class ChangeLog
         Array.Copy(ring, _first, larger, 0, toTheEnd);
         Array.Copy(ring, 0, larger, toTheEnd, Count - toTheEnd);
         return larger;
+    }
+
+    private record struct Entry(Zxid Zxid, WatchEventType Type, uint PathAt, int PathLength)
+    {
+        /// <summary>Whether the change is among the whole ones too.</summary>
+        public bool IsWhole { get; set; }
     }
 }

@@ -1,46 +1,64 @@
+using System.Numerics;
+
 namespace Coordination.Tree.Watches;
 
-/// <summary>The texts of the paths in a <see cref="ChangeLog"/>, one after the other in a few arrays.</summary>
+/// <summary>The texts of the paths in a <see cref="ChangeLog"/>, one after the other in a ring of characters.</summary>
 /// <remarks>
 /// The log keeps up to 100,000 paths for a while. As an object of its own, each would survive several garbage
 /// collections. That costs far more than the copy of its characters here.
 /// </remarks>
 internal sealed class PathTexts
 {
-    private const int FirstPage = 256;
+    private char[] _ring = new char[256]; // Its length is a power of two.
 
-    /// <summary>64 KB: the runtime treats arrays from 85,000 bytes on as large, and collects them rarely.</summary>
-    private const int LargestPage = 1 << 15;
+    // The positions of the oldest character and behind the newest. They may overflow.
+    private uint _start;
+    private uint _end;
 
-    private char[] _page = [];
-    private int _used;
-    private char[]? _spare;
-
-    /// <summary>Adds a path behind all others.</summary>
-    public PathText Add(ReadOnlySpan<char> path)
+    /// <summary>Adds a path behind all others. Returns its position.</summary>
+    public uint Add(ReadOnlySpan<char> path)
     {
-        if (path.Length > _page.Length - _used)
-            TakePage(path.Length);
-        var text = new PathText(_page, _used, path.Length);
-        path.CopyTo(_page.AsSpan(_used));
-        _used += path.Length;
-        return text;
+        uint position = _end;
+        long needed = (long)(position - _start) + path.Length;
+        if (needed > _ring.Length)
+            Grow(checked((int)BitOperations.RoundUpToPowerOf2((ulong)needed)));
+        Write(_ring, position, path);
+        _end += (uint)path.Length;
+        return position;
     }
 
-    /// <summary>Nobody needs the paths in this page any more, so others can take their place.</summary>
-    public void Release(char[] page)
+    /// <summary>Removes the oldest path.</summary>
+    public void DropOldest(int length) => _start += (uint)length;
+
+    /// <summary>Returns the path at a position.</summary>
+    public ZPath Read(uint position, int length)
     {
-        if (page == _page)
-            _used = 0;
-        else if (page.Length == LargestPage)
-            _spare = page;
+        ReadOnlySpan<char> first = FirstPart(_ring, position, length);
+        return ZPath.Trusted(string.Concat(first, _ring.AsSpan(0, length - first.Length)));
     }
 
-    private void TakePage(int least)
+    // The rest of a text is at the beginning of the ring.
+    private static Span<char> FirstPart(char[] ring, uint position, int length)
     {
-        int length = Math.Max(least, Math.Clamp(2 * _page.Length, FirstPage, LargestPage));
-        _page = _spare is { } spare && spare.Length >= length ? spare : new char[length];
-        _spare = null;
-        _used = 0;
+        int place = (int)(position & (uint)(ring.Length - 1));
+        return ring.AsSpan(place, Math.Min(length, ring.Length - place));
+    }
+
+    private static void Write(char[] ring, uint position, ReadOnlySpan<char> text)
+    {
+        Span<char> first = FirstPart(ring, position, text.Length);
+        text[..first.Length].CopyTo(first);
+        if (first.Length < text.Length)
+            text[first.Length..].CopyTo(ring);
+    }
+
+    private void Grow(int capacity)
+    {
+        int length = (int)(_end - _start);
+        char[] larger = new char[capacity];
+        ReadOnlySpan<char> first = FirstPart(_ring, _start, length);
+        Write(larger, _start, first);
+        Write(larger, _start + (uint)first.Length, _ring.AsSpan(0, length - first.Length));
+        _ring = larger;
     }
 }

@@ -113,6 +113,34 @@ public class ChangeLogTests
     });
 
     [Fact]
+    public void Changes_come_back_whole_within_the_limit_of_bytes() => Cases.ForAll(200, (byte[] steps, byte limit) =>
+    {
+        long mostBytes = 20 * limit;
+        var log = new ChangeLog(Zxid.None, mostChanges: 100, mostBytes);
+        List<Change> kept = [];
+        long zxid = 0;
+        foreach (byte step in steps.Concat(steps).Concat(steps))
+        {
+            var change = new Change(
+                new Zxid(++zxid),
+                step % 2 == 0 ? WatchEventType.NodeCreated : WatchEventType.NodeDeleted,
+                step == 0 ? ZPath.Root : $"/{zxid}{new string('x', step)}",
+                step % 3 == 0 ? Acl.Open : null,
+                step % 5 == 0 ? Acl.Open : null);
+            log.Add(change);
+            kept.Add(change);
+            while (kept.Count > 100 || kept.Sum(one => 80 + (2 * one.Path.Value.Length)) > mostBytes)
+                kept.RemoveAt(0);
+
+            Assert.Equal((kept.Count, zxid - kept.Count), (log.Count, log.CompleteAbove.Value));
+            if (step % 7 == 0)
+                Assert.Equal(kept, Enumerable.Range(0, log.Count).Select(i => log[i]));
+        }
+
+        Assert.Equal(kept, Enumerable.Range(0, log.Count).Select(i => log[i]));
+    });
+
+    [Fact]
     public void Changes_keep_their_paths_while_others_come_and_go()
     {
         const int Kept = 1_000;

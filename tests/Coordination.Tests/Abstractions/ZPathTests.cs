@@ -17,6 +17,24 @@ public sealed class ZPathTests
         Assert.True(ZPath.TryParse(path, out _));
     }
 
+    [Fact]
+    public void A_fault_is_found_at_each_place_of_a_long_path()
+    {
+        string[] faults = ["//", "/./", "/../", "\u001f", "\u007f", "\u009f", "\ud800", "\uffff"];
+        string[] harmless = ["/", "/.a", "a./", " ", "~", "\u00e9"];
+        for (int before = 1; before < 26; before++)
+        {
+            for (int after = 1; after < 18; after++)
+            {
+                (string head, string tail) = ("/" + new string('a', before), new string('b', after));
+                Assert.All(faults, part => Assert.False(ZPath.TryParse(head + part + tail, out _)));
+                Assert.All(harmless, part => Assert.True(ZPath.TryParse(head + part + tail, out _)));
+                Assert.False(ZPath.TryParse($"{head}/{tail}/.", out _) || ZPath.TryParse($"{head}{tail}\0", out _));
+                Assert.False(ZPath.TryParse($"/{head}{tail}", out _) || ZPath.TryParse($"/.{head}{tail}", out _));
+            }
+        }
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("a")]

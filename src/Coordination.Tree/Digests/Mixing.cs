@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics.X86;
 
 namespace Coordination.Tree.Digests;
 
@@ -14,6 +15,9 @@ internal static class Mixing
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong Fold(ulong x, ulong y)
     {
+        // On x64 the other method passes the lower half through memory, which doubles the time of each step.
+        if (Bmi2.X64.IsSupported)
+            return Bmi2.X64.MultiplyNoFlags(x, y) ^ unchecked(x * y);
         ulong high = Math.BigMul(x, y, out ulong low);
         return high ^ low;
     }

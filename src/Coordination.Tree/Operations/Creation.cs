@@ -37,7 +37,7 @@ internal static class Creation
         ReadOnlySpan<char> name = path.AsSpan(nameStart);
         ulong pathHash = PathHash.Child(parent.PathHash, name);
         // An empty name stands for the root, which always exists.
-        if (name.IsEmpty || tree.Store.FindChild(parent, pathHash, name, out _) is not null)
+        if (name.IsEmpty || tree.Store.HasChild(parent, pathHash, name))
             return ErrorCode.NodeExists;
         if (parent.Kind == ZnodeKind.Ephemeral)
             return ErrorCode.NoChildrenForEphemerals;

@@ -26,10 +26,14 @@ internal static class DataUpdate
 
         int version = Versions.Next(znode.Version);
         long zxid = context.Zxid.Value;
-        RecordSegments? segments = zxid - znode.Mzxid >= RecordSegments.LongLifeZxids ? tree.Store.Segments : null;
-        Znode next =
-            znode.WithData(request.Data.Span, NoData.Is(request.Data), version, zxid, context.TimeMs, segments);
-        tree.Store.Replace(slot, znode, next);
+        Znode next = znode;
+        if (!tree.Store.TryOverwrite(slot, znode, request.Data.Span, version, zxid, context.TimeMs))
+        {
+            RecordSegments? segments = zxid - znode.Mzxid >= RecordSegments.LongLifeZxids ? tree.Store.Segments : null;
+            next = znode.WithData(request.Data.Span, NoData.Is(request.Data), version, zxid, context.TimeMs, segments);
+            tree.Store.Replace(slot, znode, next);
+        }
+
         tree.Quotas.Charge(request.Path.Value, growth, znodes: 0);
         context.Report(
             WatchEventType.NodeDataChanged, request.Path, tree.Acls.Restricting(next.AclId), parentAcl: null);

@@ -28,6 +28,14 @@ internal static class Reads
     public static ErrorCode GetData(
         TreeState tree, Identities caller, in GetDataRequest request, out GetDataResponse? answer)
     {
+        answer = tree.Store.FindOpenAnswer(request.Path);
+        return answer is not null ? ErrorCode.Ok : ReadData(tree, caller, request, out answer);
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)] // Its locals would have to be cleared for each kept answer too.
+    private static ErrorCode ReadData(
+        TreeState tree, Identities caller, in GetDataRequest request, out GetDataResponse? answer)
+    {
         ErrorCode code = Find(tree, caller, request.Path, Permissions.Read, out Znode znode);
         answer = znode.IsNone ? null : tree.Store.AnswerGet(znode);
         return code;

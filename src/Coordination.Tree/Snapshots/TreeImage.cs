@@ -17,7 +17,7 @@ public sealed class TreeImage
         Digest = tree.Digest;
         ZnodeCount = state.Store.Count;
         SlotCount = state.Store.SlotCount;
-        Pages = state.Store.Capture();
+        Pages = state.Store.Capture(Zxid);
         Acls = state.Acls.Capture();
         SessionsOpened = state.Sessions.Opened;
         Sessions =

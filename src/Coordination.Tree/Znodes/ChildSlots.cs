@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics.X86;
 
 namespace Coordination.Tree.Znodes;
 
@@ -60,6 +61,19 @@ internal struct ChildSlots
 
         child = null;
         return 0;
+    }
+
+    /// <summary>Asks the processor to fetch the place of an entry, and does not wait for it.</summary>
+    public readonly unsafe void Prefetch(ulong entry)
+    {
+        if (!Sse.IsSupported)
+            return;
+
+        // An array begins with its type and its length, which each access checks. The usual ways to an element would
+        // wait for these. The instruction is only a hint, so it does no harm if the garbage collector moves the array.
+        var array = (nint*)Unsafe.As<ulong[], nint>(ref Unsafe.AsRef(in _entries));
+        Sse.Prefetch0(array + 1);
+        Sse.Prefetch0((ulong*)(array + 2) + Home((uint)(entry >> 32), _capacity));
     }
 
     /// <summary>Adds an entry. The name of its child must be new.</summary>

@@ -4,9 +4,13 @@ namespace Coordination.Tree.Znodes;
 
 /// <summary>The children of a znode, which are found by their names.</summary>
 /// <remarks>
-/// The table of a large parent has parts, and each of them grows by itself. So no creation waits until all children are
-/// in a larger array. Up to a million children, no array has 85,000 bytes or more: each of these brings the next
-/// collection of all garbage nearer.
+/// <para>The table of a large parent has parts, and each of them grows by itself. So no creation waits until all
+/// children are in a larger array. Up to a million children, no array has 85,000 bytes or more: each of these brings
+/// the next collection of all garbage nearer.</para>
+/// <para>Most large parents get their children in the order of their names, as a queue does. The place of a new child
+/// is then in memory that was not used for long, and a creation waited for it a fifth of its time. So the child with
+/// the greatest name stands apart. A greater name is new without a search, and the processor fetches its place until
+/// the next one comes.</para>
 /// </remarks>
 internal sealed class ChildTable
 {
@@ -20,6 +24,9 @@ internal sealed class ChildTable
 
     private ChildSlots _undivided; // Not used while there are parts.
     private ChildSlots[]? _parts;
+
+    // The entry of the child with the greatest name, which is in no part. It is 0 after that child was removed.
+    private ulong _greatest;
 
     /// <param name="children">The number of children that fit before the table grows.</param>
     public ChildTable(int children = 0)
@@ -35,26 +42,39 @@ internal sealed class ChildTable
     /// <summary>The number of characters of all names.</summary>
     public long NameLength { get; private set; }
 
-    /// <summary>Returns the slot of a child; 0 if there is none with this name.</summary>
-    public int Find(ZnodeSlots slots, ulong pathHash, ReadOnlySpan<char> name, out Znode? child) =>
-        PartOf(pathHash).Find(slots, pathHash, name, out child);
+    private int GreatestSlot => (int)(uint)_greatest;
 
-    /// <summary>Adds a child. Its name must be new.</summary>
-    public void Add(Znode child, int slot)
+    /// <summary>Returns the slot of a child; 0 if there is none with this name.</summary>
+    public int Find(ZnodeSlots slots, ulong pathHash, ReadOnlySpan<char> name, out Znode? child)
     {
-        DivideIfLarge();
-        PartOf(child.PathHash).Add(ChildSlots.EntryOf(child, slot));
-        Count++;
-        NameLength += child.NameLength;
+        if (_greatest >> 32 != pathHash >> 32 || _greatest == 0 || !slots[GreatestSlot].IsNamed(name))
+            return PartOf(pathHash).Find(slots, pathHash, name, out child);
+        child = slots[GreatestSlot];
+        return GreatestSlot;
     }
+
+    /// <summary>Whether there is a child with this name. A name after all others needs no search.</summary>
+    public bool Has(ZnodeSlots slots, ulong pathHash, ReadOnlySpan<char> name) =>
+        (_greatest == 0 || !slots[GreatestSlot].IsBefore(name)) && Find(slots, pathHash, name, out _) != 0;
 
     /// <summary>Adds a child. Returns false if there is already one with this name.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public bool TryAdd(ZnodeSlots slots, Znode child, int slot)
     {
         DivideIfLarge();
-        if (!PartOf(child.PathHash).TryAdd(slots, child, slot))
+        int order = _greatest != 0 ? Znode.CompareNames(child, slots[GreatestSlot]) : Count == 0 ? 1 : -1;
+        if (order > 0)
+        {
+            if (_greatest != 0)
+                PartOf(_greatest).Add(_greatest);
+            _greatest = ChildSlots.EntryOf(child, slot);
+            PartOf(_greatest).Prefetch(_greatest);
+        }
+        else if (order == 0 || !PartOf(child.PathHash).TryAdd(slots, child, slot))
+        {
             return false;
+        }
+
         Count++;
         NameLength += child.NameLength;
         return true;
@@ -63,7 +83,10 @@ internal sealed class ChildTable
     /// <summary>Removes a child, which must be in the table.</summary>
     public void Remove(Znode child, int slot)
     {
-        PartOf(child.PathHash).Remove(ChildSlots.EntryOf(child, slot));
+        if (slot == GreatestSlot)
+            _greatest = 0;
+        else
+            PartOf(child.PathHash).Remove(ChildSlots.EntryOf(child, slot));
         Count--;
         NameLength -= child.NameLength;
         if (Count == FewestDivided && _parts is not null)
@@ -73,6 +96,8 @@ internal sealed class ChildTable
     /// <summary>Copies the slots of all children, in no particular order.</summary>
     public void CopyTo(Span<int> slots)
     {
+        if (_greatest != 0)
+            slots[Count - 1] = GreatestSlot;
         if (_parts is null)
         {
             _undivided.CopyTo(slots);

@@ -60,7 +60,11 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
     public void Replace(int slot, Znode before, Znode after)
     {
         if (!before.HasRecordOf(after))
-            ReplaceData(slot, before, after);
+        {
+            LeaveOutData(slot, before);
+            OnDataSet(slot, after);
+        }
+
         _sum += _digest.DifferenceBesidesData(before, after);
     }
 
@@ -72,18 +76,22 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
         _sum += ZnodeDigest.ChildrenOf(znode);
     }
 
-    private void ReplaceData(int slot, Znode before, Znode after)
+    /// <summary>Takes the data of a znode out of the sum. Call <see cref="OnDataSet"/> when it has changed.</summary>
+    public void LeaveOutData(int slot, Znode before)
     {
         ref int place = ref PlaceOf(slot);
-        if (place != slot + 1)
-        {
-            Complete(ref place);
-            _sum -= ZnodeDigest.DataOf(before);
-            place = slot + 1;
-        }
+        if (place == slot + 1)
+            return;
+        Complete(ref place);
+        _sum -= ZnodeDigest.DataOf(before);
+        place = slot + 1;
+    }
 
+    /// <summary>Notes that the slot has the new data.</summary>
+    public void OnDataSet(int slot, Znode after)
+    {
         if (after.DataLength > LongestData)
-            Complete(ref place);
+            Complete(ref PlaceOf(slot));
     }
 
     private void CompleteAll()

@@ -53,7 +53,7 @@ internal sealed class PathCache
     public void Add(Znode znode, int slot)
     {
         ref Entry entry = ref EntryOf(znode.PathHash);
-        short usesLeft = (short)(entry.Znode.IsNone ? 1 : UsesUntilHot);
+        sbyte usesLeft = (sbyte)(entry.Znode.IsNone ? 1 : UsesUntilHot);
         entry = new Entry { Znode = znode, Slot = slot, Tag = TagOf(znode.PathHash), UsesLeft = usesLeft };
     }
 
@@ -76,13 +76,34 @@ internal sealed class PathCache
         return entry.Slot == znode.Slot ? entry.Answer : null;
     }
 
-    /// <summary>Keeps the answer to a get until the record is replaced, if the znode is hot.</summary>
-    public void KeepAnswer(Znode znode, GetDataResponse answer)
+    /// <summary>
+    /// Returns the kept answer for a path, if everybody may have it; otherwise null. It does not read the record.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public GetDataResponse? FindOpenAnswer(ulong pathHash, string path)
+    {
+        ref Entry entry = ref EntryOf(pathHash);
+        return entry.IsOpen && entry.Tag == TagOf(pathHash) && entry.Path == path ? entry.Answer : null;
+    }
+
+    /// <summary>Keeps the answer to a get until the record changes, if the znode is hot.</summary>
+    /// <param name="znode">The znode.</param>
+    /// <param name="answer">The answer.</param>
+    /// <param name="isOpen">Whether everybody may read the znode.</param>
+    public void KeepAnswer(Znode znode, GetDataResponse answer, bool isOpen)
     {
         // The stat of a parent changes without a new record.
         ref Entry entry = ref EntryOf(znode.PathHash);
         if (entry.Path is not null && entry.Slot == znode.Slot && znode.Children is null)
-            entry.Answer = answer;
+            (entry.Answer, entry.IsOpen) = (answer, isOpen);
+    }
+
+    /// <summary>Forgets the answer of a znode whose record has changed in place.</summary>
+    public void ForgetAnswer(Znode znode)
+    {
+        ref Entry entry = ref EntryOf(znode.PathHash);
+        if (entry.Slot == znode.Slot)
+            entry.Answer = null;
     }
 
     /// <summary>Updates the entry of a znode after its record was replaced.</summary>
@@ -120,7 +141,8 @@ internal sealed class PathCache
         public Znode Znode;
         public int Slot;
         public ushort Tag;
-        public short UsesLeft;
+        public sbyte UsesLeft;
+        public bool IsOpen; // Whether everybody may have the answer.
         public string? Path;
         public GetDataResponse? Answer;
     }

@@ -9,6 +9,11 @@ internal readonly record struct RecordPlace(byte[] Bytes, int Offset, int Segmen
     /// <summary>The segment of a record that has an array of its own.</summary>
     public const int NoSegment = 0;
 
-    /// <summary>Allocates an array for one record.</summary>
-    public static RecordPlace Own(int length) => new(GC.AllocateUninitializedArray<byte>(length), 0, NoSegment);
+    /// <summary>Allocates an array for one record. One more byte is for <see cref="Znode.IsShared"/>.</summary>
+    public static RecordPlace Own(int length)
+    {
+        byte[] bytes = GC.AllocateUninitializedArray<byte>(length + 1);
+        bytes[length] = 0;
+        return new(bytes, 0, NoSegment);
+    }
 }

@@ -8,10 +8,10 @@ namespace Coordination.Tree.Znodes;
 /// <para>Most znodes outlive several garbage collections. As objects of their own, each would be traced and moved
 /// twice, which stops a server for 25 ms at a time while it creates znodes. The collector does not look into an array
 /// of bytes, and does not move a large one.</para>
-/// <para>Records are appended to the open segment and never change, so images share them without a copy. A record is
-/// dead when its znode is deleted or set. If a quarter of all bytes is dead, the segment with the largest dead part is
-/// emptied step by step: its live records are appended again. So the segments have about 4/3 of the size of the live
-/// records at most (Rosenblum and Ousterhout's log-structured file system cleans its segments in this way).</para>
+/// <para>Records are appended to the open segment. Those in an image never change, so it needs no copy. A record is
+/// dead when it has left its slot. If a quarter of all bytes is dead, the segment with the largest dead part is emptied
+/// step by step: its live records are appended again. So the segments have about 4/3 of the size of the live records at
+/// most (Rosenblum and Ousterhout's log-structured file system cleans its segments in this way).</para>
 /// </remarks>
 /// <param name="slots">The znodes. A record is live if its slot refers to it.</param>
 /// <param name="found">The cache that has to follow a record when it moves.</param>

@@ -6,8 +6,8 @@ using Coordination.Internal;
 namespace Coordination.Tree.Znodes;
 
 /// <summary>
-/// The state of a znode between two changes. Each change puts a new record into its slot, so a snapshot keeps the old
-/// ones. Only the counters of children may change in place: see <see cref="ZnodeExtension"/>.
+/// The state of a znode. A change puts a new record into its slot, so a snapshot keeps the old ones. What nobody else
+/// has may change in place: see <see cref="ZnodeStore.TryOverwrite"/> and <see cref="ZnodeExtension"/>.
 /// </summary>
 /// <remarks>
 /// <para>This value refers to a record: a <see cref="ZnodeHeader"/>, the name and the data, one after the other. Nearly
@@ -119,7 +119,7 @@ internal readonly struct Znode
         }
     }
 
-    /// <summary>The data or the mark for null. In a segment it is valid until the next command.</summary>
+    /// <summary>The data or the mark for null, valid until the next command.</summary>
     public ReadOnlyMemory<byte> LentData
     {
         get
@@ -128,6 +128,9 @@ internal readonly struct Znode
             return header.HasNoData ? NoData.Value : new(Bytes, _offset + header.DataOffset, header.DataBytes);
         }
     }
+
+    /// <summary>Whether <see cref="ShareData"/> has given the data away, so that it must never change.</summary>
+    public bool IsShared => Segment == RecordPlace.NoSegment && Bytes[^1] != 0;
 
     public bool HasAsciiName => Header.HasAsciiName;
 
@@ -160,6 +163,26 @@ internal readonly struct Znode
 
     /// <summary>Whether both refer to the same record. Their extensions may differ.</summary>
     public bool HasRecordOf(Znode other) => _offset == other._offset && Bytes == other.Bytes;
+
+    /// <summary>
+    /// Returns the data or the mark for null, which the caller may keep. Data in a segment is copied: the segment may
+    /// be reused, and 100 bytes would keep megabytes alive.
+    /// </summary>
+    public ReadOnlyMemory<byte> ShareData()
+    {
+        if (Segment != RecordPlace.NoSegment)
+            return HasNoData ? NoData.Value : DataSpan.ToArray();
+        Bytes[^1] = 1;
+        return LentData;
+    }
+
+    /// <summary>Replaces the data in place by data of the same length. Nobody else may have the record.</summary>
+    public void Overwrite(ReadOnlySpan<byte> data, int version, long mzxid, long mtimeMs)
+    {
+        ref ZnodeHeader header = ref Header;
+        data.CopyTo(Bytes.AsSpan(_offset + header.DataOffset, header.DataBytes));
+        (header.Version, header.Mzxid, header.MtimeMs) = (version, mzxid, mtimeMs);
+    }
 
     /// <summary>Completes a new record when it gets its slot.</summary>
     public void AssignSlot(int slot) => Header.Slot = slot;
@@ -220,6 +243,21 @@ internal readonly struct Znode
         ref ZnodeHeader header = ref Header;
         var own = new ReadOnlySpan<byte>(Bytes, _offset + ZnodeHeader.Bytes, header.NameBytes);
         return header.HasAsciiName ? Ascii.Equals(own, name) : MemoryMarshal.AsBytes(name).SequenceEqual(own);
+    }
+
+    /// <summary>Whether its name comes before another one, by ordinal.</summary>
+    public bool IsBefore(ReadOnlySpan<char> name)
+    {
+        ReadOnlySpan<byte> own = Name;
+        if (!HasAsciiName)
+            return MemoryMarshal.Cast<byte, char>(own).SequenceCompareTo(name) < 0;
+        for (int i = 0; i < own.Length && i < name.Length; i++)
+        {
+            if (own[i] != name[i])
+                return own[i] < name[i];
+        }
+
+        return own.Length < name.Length;
     }
 
     /// <summary>Whether both znodes have the same name.</summary>

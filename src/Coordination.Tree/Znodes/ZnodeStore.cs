@@ -23,6 +23,7 @@ internal sealed class ZnodeStore
 
     private ZnodeJournal? _journal;
     private ulong _rootHash;
+    private long _capturedZxid = long.MinValue; // That of the newest image.
 
     public ZnodeStore(AclTable acls)
     {
@@ -97,6 +98,13 @@ internal sealed class ZnodeStore
         return child;
     }
 
+    public bool HasChild(Znode parent, ulong pathHash, ReadOnlySpan<char> name) =>
+        parent.Children?.Has(_slots, pathHash, name) == true;
+
+    /// <summary>Returns the kept answer to a get of a hot znode that everybody may read; otherwise null.</summary>
+    public GetDataResponse? FindOpenAnswer(ZPath path) =>
+        _found.FindOpenAnswer(PathHash.Of(_rootHash, path.Value), path.Value);
+
     /// <summary>Returns the answer to a get, which the caller may keep.</summary>
     public GetDataResponse AnswerGet(Znode znode) => _found.FindAnswer(znode) ?? MakeAnswer(znode);
 
@@ -114,7 +122,8 @@ internal sealed class ZnodeStore
     public int Link(Znode znode)
     {
         int slot = _slots.Take(znode);
-        ChildrenOf(znode).Add(znode, slot);
+        if (!ChildrenOf(znode).TryAdd(_slots, znode, slot))
+            throw new InvalidOperationException($"The name '{znode.NameText}' exists already.");
         CountIn(slot, znode);
         _found.MakeRoomFor(Count);
         _journal?.Linked(slot);
@@ -166,6 +175,23 @@ internal sealed class ZnodeStore
         }
 
         _journal?.Replaced(slot, previous);
+    }
+
+    /// <summary>
+    /// Sets data of the same length in place, if neither an image nor a journal nor an answer has the record. Otherwise
+    /// returns false. Such a set allocates nothing, and writes to memory that the processor has just read.
+    /// </summary>
+    public bool TryOverwrite(int slot, Znode znode, ReadOnlySpan<byte> data, int version, long mzxid, long mtimeMs)
+    {
+        if (data.IsEmpty || data.Length != znode.DataLength || znode.Mzxid <= _capturedZxid || _journal is not null
+            || znode.IsShared)
+            return false;
+
+        _digests.LeaveOutData(slot, znode);
+        znode.Overwrite(data, version, mzxid, mtimeMs);
+        _digests.OnDataSet(slot, znode);
+        _found.ForgetAnswer(znode);
+        return true;
     }
 
     /// <summary>
@@ -231,72 +257,15 @@ internal sealed class ZnodeStore
         journal.Clear();
     }
 
-    /// <summary>Returns the path of the znode in a slot.</summary>
-    public ZPath PathOf(int slot)
-    {
-        int length = 0;
-        for (int s = slot; s != RootSlot; s = _slots[s].ParentSlot)
-            length += _slots[s].NameLength + 1;
-        if (length == 0)
-            return ZPath.Root;
-
-        return ZPath.Trusted(string.Create(length, (this, slot), static (text, from) =>
-        {
-            (ZnodeStore store, int at) = from;
-            for (int end = text.Length; at != RootSlot; at = store[at].ParentSlot)
-            {
-                Znode znode = store[at];
-                int start = end - znode.NameLength;
-                znode.CopyNameTo(text[start..end]);
-                text[start - 1] = '/';
-                end = start - 1;
-            }
-        }));
-    }
-
-    /// <summary>Returns the names of a znode's children.</summary>
-    public string[] NamesOfChildren(Znode znode)
-    {
-        if (znode.Children is not { } children)
-            return [];
-
-        int[] slots = new int[children.Count];
-        children.CopyTo(slots);
-        string[] names = new string[slots.Length];
-        for (int i = 0; i < names.Length; i++)
-            names[i] = _slots[slots[i]].NameText;
-        return names;
-    }
-
-    /// <summary>Returns the number of znodes at and below a znode, and the size of their data in bytes.</summary>
-    public (long Znodes, long DataBytes) MeasureFrom(Znode top)
-    {
-        long znodes = 0;
-        long bytes = 0;
-        var waiting = new Stack<Znode>([top]);
-        while (waiting.TryPop(out Znode znode))
-        {
-            znodes++;
-            bytes += znode.DataLength;
-            if (znode.Children is not { } children)
-                continue;
-
-            int[] slots = new int[children.Count];
-            children.CopyTo(slots);
-            foreach (int slot in slots)
-                waiting.Push(_slots[slot]);
-        }
-
-        return (znodes, bytes);
-    }
-
-    /// <summary>Returns the number of descendants of a znode.</summary>
-    public int CountBelow(Znode top) => top.Slot == RootSlot ? Count - 1 : (int)MeasureFrom(top).Znodes - 1;
-
     /// <summary>The number of slots, including free ones.</summary>
     public int SlotCount => _slots.Length;
 
-    public Znode[][] Capture() => _slots.Capture();
+    /// <summary>Returns the slots as they are after the command with this zxid. They never change.</summary>
+    public Znode[][] Capture(Zxid last)
+    {
+        _capturedZxid = last.Value;
+        return _slots.Capture();
+    }
 
     // The text is the path as a string, if the caller has one.
     private Znode? Find(ReadOnlySpan<char> path, string? text, out int slot)
@@ -317,12 +286,10 @@ internal sealed class ZnodeStore
         return znode;
     }
 
-    // Data in a segment is copied: the segment may be reused, and 100 bytes would keep megabytes alive.
     private GetDataResponse MakeAnswer(Znode znode)
     {
-        bool isShared = znode.Segment != RecordPlace.NoSegment && !znode.HasNoData;
-        var answer = new GetDataResponse(isShared ? znode.DataSpan.ToArray() : znode.LentData, znode.Stat);
-        _found.KeepAnswer(znode, answer);
+        var answer = new GetDataResponse(znode.ShareData(), znode.Stat);
+        _found.KeepAnswer(znode, answer, isOpen: _acls.Restricting(znode.AclId) is null);
         return answer;
     }
 

@@ -52,7 +52,7 @@ public sealed class ChildTableTests
         var table = new ChildTable(expected);
 
         for (int i = 0; i < Many; i++)
-            table.Add(children[i], places[i]);
+            Assert.True(table.TryAdd(slots, children[i], places[i]));
         Assert.True(HoldsFrom(0));
         Assert.False(table.TryAdd(slots, children[7], places[7]));
 
@@ -61,7 +61,7 @@ public sealed class ChildTableTests
         Assert.True(HoldsFrom(Many - Few));
 
         for (int i = 0; i < Many - Few; i++)
-            table.Add(children[i], places[i]);
+            Assert.True(table.TryAdd(slots, children[i], places[i]));
         Assert.True(HoldsFrom(0));
 
         bool HoldsFrom(int first)
@@ -76,6 +76,23 @@ public sealed class ChildTableTests
         int Find(int i) => table.Find(slots, children[i].PathHash, children[i].NameText, out _);
     }
 
+    [Fact]
+    public void No_name_is_added_twice_whatever_its_letters_are() => Cases.ForAll(300, (byte[] steps) =>
+    {
+        string[] names = ["a", "ab", "a\u00e9", "b", "\u00e9", "\u00e9a", "\u0100", "\u65e5", "~"];
+        var slots = new ZnodeSlots();
+        var table = new ChildTable();
+        var model = new HashSet<string>();
+        slots.Take(Make("", 0));
+        foreach (string name in steps.Select(step => names[step % names.Length]))
+        {
+            Znode child = Make(name, HashOf(name, collide: false));
+
+            Assert.Equal(model.Contains(name), table.Has(slots, child.PathHash, name));
+            Assert.Equal(model.Add(name), table.TryAdd(slots, child, slots.Take(child)));
+        }
+    });
+
     private static bool Agree(ChildTable table, ZnodeSlots slots, Dictionary<string, int> model, bool collide)
     {
         int[] listed = new int[table.Count];
@@ -85,7 +102,8 @@ public sealed class ChildTableTests
             && Enumerable.Range(0, 64).Select(i => $"{i}").All(FindsAsTheModelDoes);
 
         bool FindsAsTheModelDoes(string name) =>
-            table.Find(slots, HashOf(name, collide), name, out _) == model.GetValueOrDefault(name);
+            table.Find(slots, HashOf(name, collide), name, out _) == model.GetValueOrDefault(name)
+            && table.Has(slots, HashOf(name, collide), name) == model.ContainsKey(name);
     }
 
     // Colliding hashes share their upper half, some share all.

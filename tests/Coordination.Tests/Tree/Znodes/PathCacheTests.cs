@@ -98,7 +98,7 @@ public sealed class PathCacheTests
         for (int uses = 1; uses < 6; uses++)
         {
             cache.CountUse(znode, path, path);
-            cache.KeepAnswer(znode, answer);
+            cache.KeepAnswer(znode, answer, isOpen: true);
 
             cache.Find(1, out _, out string? hotPath);
             Assert.Same(uses >= usesUntilHot ? path : null, hotPath);

@@ -187,7 +187,10 @@ public sealed class RecordSegmentsTests
     private static void Change(Orderer tree, Dictionary<string, (string Data, Stat Stat)> model, Random random)
     {
         string path = PathOf(random.Next(Paths));
-        string data = new((char)('a' + random.Next(26)), random.Next(RecordSegments.LongestRecord));
+        int length = random.Next(2) == 0 && model.TryGetValue(path, out (string Data, Stat) old)
+            ? old.Data.Length // Such data may be set in place.
+            : random.Next(RecordSegments.LongestRecord);
+        string data = new((char)('a' + random.Next(26)), length);
         int choice = random.Next(10);
         if (!model.TryGetValue(path, out (string Data, Stat Stat) known))
         {

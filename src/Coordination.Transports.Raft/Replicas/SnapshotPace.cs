@@ -6,7 +6,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </summary>
 internal sealed class SnapshotPace(TimeProvider time)
 {
-    private const int RestPerWork = 3;
+    private const int RestPerWork = 7;
 
     // A replica that ends waits for this long at most.
     private static readonly TimeSpan LongestRest = TimeSpan.FromMilliseconds(50);

@@ -22,6 +22,10 @@ internal sealed class Snapshots(
     // slow that down. So it is taken at the next entry, unless the log is twice as long as it should be.
     private const int PatienceAtStart = 2;
 
+    // Under full load the next snapshot is due before the last one is written. That one keeps its pace until the log
+    // has grown by this multiple of the limit. Then it is finished at full speed, as the log must not grow further.
+    private const int PatienceWhileTaking = 2;
+
     private readonly long _endOfStart = restored.LogEnd + 1;
     private Membership _members = restored.Header.Members;
     private SnapshotPolicy _limits = policy.For(restored.Tree.ZnodeCount, restored.Tree.ContentBytes);
@@ -55,8 +59,12 @@ internal sealed class Snapshots(
     public void TakeIfDue()
     {
         double share = Applied.Index <= _endOfStart ? PatienceAtStart * _share : _share;
-        if (_entries >= _limits.Entries * share || _bytes >= _limits.Bytes * share)
+        if (!HasGrownBy(share))
+            return;
+        if (!parts.Taker.IsTaking)
             Take();
+        else if (HasGrownBy(PatienceWhileTaking))
+            parts.Taker.Hurry();
     }
 
     /// <summary>Takes a snapshot at full speed, because another member needs it or the disk is nearly full.</summary>
@@ -78,14 +86,11 @@ internal sealed class Snapshots(
         _limits = policy.For(ensemble.ZnodeCount, ensemble.ContentBytes);
     }
 
-    /// <summary>
-    /// Takes a snapshot of the present state, unless there is no state yet. If one is still being written, the log must
-    /// not grow much further, so that one is finished at full speed.
-    /// </summary>
+    private bool HasGrownBy(double share) => _entries >= _limits.Entries * share || _bytes >= _limits.Bytes * share;
+
+    /// <summary>Takes a snapshot of the present state, unless there is no state yet or one is being written.</summary>
     private void Take()
     {
-        if (parts.Taker.IsTaking)
-            parts.Taker.Hurry();
         if (parts.Taker.IsTaking || Applied.Index == 0)
             return;
         _limits = policy.For(ensemble.ZnodeCount, ensemble.ContentBytes);

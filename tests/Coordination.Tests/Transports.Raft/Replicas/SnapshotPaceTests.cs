@@ -7,9 +7,9 @@ public sealed class SnapshotPaceTests
 {
     [Theory]
     [InlineData(0, 0)]
-    [InlineData(4, 12)]
+    [InlineData(4, 28)]
     [InlineData(3_600_000, 50)]
-    public void A_rest_is_three_times_the_work_and_never_long(int workMs, int restMs)
+    public void A_rest_is_seven_times_the_work_and_never_long(int workMs, int restMs)
     {
         var time = new FakeTimeProvider();
         var pace = new SnapshotPace(time);
@@ -31,6 +31,6 @@ public sealed class SnapshotPaceTests
         TimeSpan hurried = pace.Due;
         pace.IsHurried = false;
 
-        Assert.Equal((TimeSpan.Zero, TimeSpan.FromMilliseconds(3)), (hurried, pace.Due));
+        Assert.Equal((TimeSpan.Zero, TimeSpan.FromMilliseconds(7)), (hurried, pace.Due));
     }
 }

@@ -1,4 +1,3 @@
-using Coordination.Requests;
 using Coordination.Transports;
 
 namespace Coordination.Ensemble.Connections;
@@ -120,26 +119,27 @@ internal sealed partial class Delivery(EnsembleConnection connection, IConnectio
     private Delivered Deliver(ReadOnlySpan<OutboundItem> batch)
     {
         var delivered = default(Delivered);
-        foreach (OutboundItem item in batch)
+        while (!batch.IsEmpty && (_isSilent || _paced is not { IsFull: true }))
         {
-            if (_paced is { IsFull: true } && !_isSilent)
-                break;
-            delivered = delivered.With(item);
-            if (item.Body is CloseReason why)
+            if (batch[0].Body is CloseReason why)
             {
                 State.Forget(connection);
                 Log.ConnectionClosed(State.Logger, _session.Value, why);
             }
 
-            if (!_isSilent)
-                Tell(item);
+            int told = _isSilent ? 1 : Tell(batch);
+            foreach (ref readonly OutboundItem item in batch[..told])
+                delivered = delivered.With(item);
+            batch = batch[told..];
         }
 
         return delivered;
     }
 
-    private void Tell(in OutboundItem item)
+    // Tells the first item, and perhaps more. Returns their number.
+    private int Tell(ReadOnlySpan<OutboundItem> items)
     {
+        ref readonly OutboundItem item = ref items[0];
         try
         {
             switch (item.Body)
@@ -155,8 +155,10 @@ internal sealed partial class Delivery(EnsembleConnection connection, IConnectio
                 case CloseReason why:
                     sink.OnClosed(why);
                     break;
+                case var _ when _paced is not null:
+                    return _paced.OnAnswers(items);
                 default:
-                    sink.OnAnswer(item.Xid, new Answer<Response>(item.Zxid, item.Code, (Response?)item.Body));
+                    sink.OnAnswer(item.Xid, item.Answer);
                     break;
             }
         }
@@ -166,5 +168,7 @@ internal sealed partial class Delivery(EnsembleConnection connection, IConnectio
             Log.SinkFailed(State.Logger, error, _session.Value);
             connection.Dispose();
         }
+
+        return 1;
     }
 }

@@ -151,31 +151,37 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
     }
 
     /// <summary>
-    /// Executes sets and creations in one exclusion, up to the first that needs more than that. It has to be executed
-    /// or sent as any other request.
+    /// Executes sets and creations in one exclusion, or hands them to a log that orders later. It stops at the first
+    /// that needs more than that, which has to be executed or sent as any other request.
     /// </summary>
-    /// <returns>How many were executed.</returns>
+    /// <returns>How many were taken.</returns>
     public int ExecuteWrites<TWrites>(ref TWrites writes)
         where TWrites : struct, IPlainWrites
     {
-        // The data of the writes is valid only until they are executed.
-        if (State.Bodies.AreKept || WatchedPathCount > 0 || !writes.IsNext())
+        // The data of the writes is valid only until they are taken.
+        if (State.Bodies.AreKept || !writes.IsNext())
             return 0;
 
-        int executed = 0;
+        int taken = 0;
         EnsembleConnection? woken;
         lock (State.Gate)
         {
-            if (!AnswersAtOnce() || WatchedPathCount > 0)
-                return 0;
-            while (executed < IPlainWrites.MostAtOnce && writes.TryExecute())
-                executed++;
+            if (State.OrdersAtOnce && WatchedPathCount == 0 && AnswersAtOnce())
+            {
+                while (taken < IPlainWrites.MostAtOnce && writes.TryExecute())
+                    taken++;
+            }
+            else if (!State.OrdersAtOnce && TryHear())
+            {
+                while (taken < IPlainWrites.MostAtOnce && Requests.TakesNext && writes.TrySend())
+                    taken++;
+            }
+
             woken = State.TakeWoken();
         }
 
-        if (woken is not null)
-            State.Wake(woken);
-        return executed;
+        State.Wake(woken, this);
+        return taken;
     }
 
     /// <summary>
@@ -226,11 +232,8 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         EnsembleConnection? woken;
         lock (State.Gate)
         {
-            if (Phase == ConnectionPhase.Closed || !State.MayServe())
-                return; // It stays unanswered. OnClosed tells the client.
-            if (Session is { } session && !PlantedBugs.IsOn(PlantedBugs.RequestsAreNoSignOfLife))
-                State.Sessions.MarkHeard(session);
-            Requests.Admit(header, request);
+            if (TryHear()) // Otherwise it stays unanswered. OnClosed tells the client.
+                Requests.Admit(header, request);
             woken = State.TakeWoken();
         }
 
@@ -346,6 +349,16 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
             State.Sessions.Forget(reader);
         Session = null;
         State.Enqueue(this, new OutboundItem(why));
+    }
+
+    // Notes a sign of life. False if the connection takes no request.
+    private bool TryHear()
+    {
+        if (Phase == ConnectionPhase.Closed || !State.MayServe())
+            return false;
+        if (Session is { } session && !PlantedBugs.IsOn(PlantedBugs.RequestsAreNoSignOfLife))
+            State.Sessions.MarkHeard(session);
+        return true;
     }
 
     // Whether nothing else has to reach its client before an answer that is made now.

@@ -30,6 +30,9 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     /// <summary>Whether every request is answered, and its answer taken.</summary>
     public bool IsEmpty => _unanswered == 0 && _parked is not { Count: > 0 };
 
+    /// <summary>Whether the next request would be taken at once, and not be parked.</summary>
+    public bool TakesNext => _parked is not { Count: > 0 } && CanTake;
+
     private bool CanTake => connection.Phase == ConnectionPhase.Open && !_isBarred
         && _unanswered < State.Options.Limits.Outstanding && _loggedBytes < connection.MostWaitingBytes
         && HasRoomForAnswers;
@@ -46,10 +49,9 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     {
         if (IsSync(request, out _))
             _syncs.Received++;
-        int parked = _parked?.Count ?? 0;
-        if (parked == 0 && CanTake)
+        if (TakesNext)
             Take(header, request);
-        else if (parked < State.Options.Limits.Waiting)
+        else if ((_parked?.Count ?? 0) < State.Options.Limits.Waiting)
             (_parked ??= new()).Enqueue(new WaitingRequest<T>(header, request));
         else
             connection.Close(CloseReason.Disconnected);

@@ -18,6 +18,12 @@ internal interface IPacedSink : IConnectionSink
     bool IsFull { get; }
 
     /// <summary>
+    /// Takes the first item, which is an answer, and the answers that follow it while there is room. Returns their
+    /// number.
+    /// </summary>
+    int OnAnswers(ReadOnlySpan<OutboundItem> items);
+
+    /// <summary>
     /// Whether it really has no room. Then it will call <see cref="EnsembleConnection.Resume"/> when it has some.
     /// </summary>
     bool WillResume();

@@ -12,7 +12,7 @@ internal interface IPlainWrites
     /// </summary>
     const int MostAtOnce = 16;
 
-    /// <summary>Whether the next request is such a write, and need not wait. Called outside of the exclusion.</summary>
+    /// <summary>Whether the next request is such a write. Called outside of the exclusion.</summary>
     bool IsNext();
 
     /// <summary>
@@ -20,4 +20,10 @@ internal interface IPlainWrites
     /// request is no such write or needs more than that; then nothing was done.
     /// </summary>
     bool TryExecute();
+
+    /// <summary>
+    /// Like <see cref="TryExecute"/>, above a log that orders later. It hands the write to
+    /// <see cref="EnsembleConnectionRequests.Take{T}"/>, and its answer comes through the sink.
+    /// </summary>
+    bool TrySend();
 }

@@ -21,6 +21,12 @@ internal readonly record struct OutboundItem(
     /// <summary>An event on the wire, without its path.</summary>
     private const int EventBytes = 36;
 
+    /// <summary>Whether it answers a request.</summary>
+    public bool IsAnswer => Body is not (WatchEvent or ConnectResponse or CloseReason);
+
+    /// <summary>The answer, if it is one.</summary>
+    public Answer<Response> Answer => new(Zxid, Code, (Response?)Body);
+
     /// <summary>
     /// Its approximate size on the wire. In memory most of it is shared with the tree and with other connections.
     /// </summary>

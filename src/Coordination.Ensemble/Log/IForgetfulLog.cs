@@ -1,7 +1,7 @@
 namespace Coordination.Ensemble;
 
 /// <summary>
-/// A log that orders at once, and neither keeps commands nor reads their requests. So the ensemble may use the object
-/// of a request again after the command, and the data of a request need not outlive the command.
+/// A log that keeps no command and no request after <see cref="ICommandLog.TryOrder"/>. It orders at once, or keeps
+/// their bytes. So the ensemble may use the object of a request again, and the data of a request may be lent.
 /// </summary>
 internal interface IForgetfulLog : ICommandLog;

@@ -70,11 +70,11 @@ internal static class RequestRouter
             header.AckedXid,
             connection.Caller,
             state.Bodies.Take(request));
-        if (!state.OrdersAtOnce)
-            return TryRefuse(connection, header.Xid, command, out answer);
-        bool isApplied = state.TryCommit(command, connection, out answer);
+        bool isAnswered = state.OrdersAtOnce
+            ? state.TryCommit(command, connection, out answer)
+            : TryRefuse(connection, header.Xid, command, out answer);
         state.Bodies.Release<T>();
-        return isApplied;
+        return isAnswered;
     }
 
     /// <summary>Hands a write to a log that orders later; true if the log has no room for it.</summary>

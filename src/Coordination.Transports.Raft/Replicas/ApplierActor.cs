@@ -32,7 +32,8 @@ internal sealed class ApplierActor(
     private const long MostBehindMs = 10 * 60_000;
 
     private readonly ClusterOrigin _origin = restored.Origin;
-    private readonly Dictionary<long, Proposed> _awaited = [];
+    private readonly Queue<Proposed> _awaited = []; // They are committed in this order: see OwnCommands.
+    private readonly CallerCodec _callers = new();
     private readonly List<LoggedCommand> _batch = [];
     private readonly List<ApplierMessage.Synced> _syncs = [];
     private long _timeMs = PlantedBugs.IsOn(PlantedBugs.ForgetsTime) ? 0 : restored.Tree.LastTimeMs;
@@ -70,7 +71,7 @@ internal sealed class ApplierActor(
                     break;
                 case ApplierMessage.Awaited awaited:
                     foreach (Proposed command in awaited.Commands)
-                        _awaited.Add(command.Number, command);
+                        _awaited.Enqueue(command);
                     break;
                 case ApplierMessage.Abandoned abandoned:
                     Forget(abandoned.Numbers);
@@ -140,25 +141,25 @@ internal sealed class ApplierActor(
     }
 
     /// <summary>
-    /// Returns the command of an entry with its zxid. A command of this replica's own clients is still in memory, and
-    /// is not decoded.
+    /// Returns the command of an entry with its zxid. The commands of this replica's own clients are decoded too, so
+    /// all replicas apply the same.
     /// </summary>
     private LoggedCommand Read(Entry entry, out bool isOwn)
     {
-        Proposed own = default;
         string? fault = "its origin is of an unknown version";
-        isOwn = EntryOrigin.TryRead(entry.Payload.Span, out EntryOrigin origin)
-            && origin.Replica == log.Replica && _awaited.Remove(origin.Number, out own);
-        Command command = own.Command;
-        if (!isOwn && (origin == default
-            || !CommandCodec.TryRead(entry.Payload[EntryOrigin.Length..], out command, out fault)))
+        if (!EntryOrigin.TryRead(entry.Payload.Span, out EntryOrigin origin)
+            || !CommandCodec.TryRead(entry.Payload[EntryOrigin.Length..], out Command command, out fault, _callers))
             throw new StorageException(StorageFault.TooNew, $"Entry {entry.Index} cannot be applied: {fault}.");
 
         // The clocks of replicas differ, but the time of the tree never goes back.
         if (_timeMs - command.TimeMs > MostBehindMs && _behind.Add(origin.Replica))
             Behind?.Invoke(origin.Replica, TimeSpan.FromMilliseconds(_timeMs - command.TimeMs));
         _timeMs = Math.Max(_timeMs, command.TimeMs);
-        return new LoggedCommand(command with { Zxid = _origin.ZxidAt(entry.Index), TimeMs = _timeMs }, own.Origin);
+
+        isOwn = origin.Replica == log.Replica && _awaited.TryPeek(out Proposed next) && next.Number == origin.Number;
+        return new LoggedCommand(
+            command with { Zxid = _origin.ZxidAt(entry.Index), TimeMs = _timeMs },
+            isOwn ? _awaited.Dequeue().Origin : null);
     }
 
     /// <summary>
@@ -180,7 +181,7 @@ internal sealed class ApplierActor(
             return;
         }
 
-        foreach (Proposed command in _awaited.Values)
+        foreach (Proposed command in _awaited)
             log.Leave(1, command.Payload.Length);
         _awaited.Clear();
         _timeMs = restored.Tree.LastTimeMs;
@@ -192,10 +193,13 @@ internal sealed class ApplierActor(
 
     private void Forget(HashSet<long> abandoned)
     {
-        foreach (long number in abandoned)
+        for (int left = _awaited.Count; left > 0; left--)
         {
-            if (_awaited.Remove(number, out Proposed command))
+            Proposed command = _awaited.Dequeue();
+            if (abandoned.Contains(command.Number))
                 log.Leave(1, command.Payload.Length);
+            else
+                _awaited.Enqueue(command);
         }
     }
 

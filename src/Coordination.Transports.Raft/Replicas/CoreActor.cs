@@ -36,7 +36,7 @@ internal sealed class CoreActor(
 
     // So that their array has less than 85,000 bytes. The garbage collector puts a larger one into the oldest
     // generation, which keeps the commands long after their end.
-    private const int MostAwaitedAtOnce = 512;
+    private const int MostAwaitedAtOnce = 2_048;
 
     private readonly List<Proposed> _awaited = [];
     private readonly OwnCommands _own = new();
@@ -79,7 +79,7 @@ internal sealed class CoreActor(
                 Hear(message.Peer, heard);
             else if (message.HandedOver is { } ended)
                 _handOver.Begin(ended);
-            else if (message.Wanted.Command.Body is null)
+            else if (message.Wanted.Payload.IsEmpty)
                 Sync(message.Wanted.Number, message.Wanted.Origin);
             else
                 Add(message.Wanted);

@@ -10,7 +10,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="time">The clock for the time of commands.</param>
 /// <param name="isAlone">Whether there are no other replicas.</param>
 internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider time, bool isAlone)
-    : ICommandLog, IGatheringLog
+    : IForgetfulLog, IGatheringLog
 {
     // The limits for the pending commands of all clients together. Each client has a far lower limit of its own.
     public const int MostCommands = 200_000;
@@ -21,8 +21,12 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     private readonly PayloadBuffer _payloads = new();
     private volatile bool _leads;
     private long _number = firstNumber;
-    private long _commands;
-    private long _bytes;
+
+    // The commands that have come and that have left. Each number has one writer: the ensemble or the applier.
+    private long _come;
+    private long _comeBytes;
+    private long _left;
+    private long _leftBytes;
 
     /// <summary>The replica's number.</summary>
     public byte Replica => replica;
@@ -41,7 +45,8 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
 
     public bool OrdersAtOnce => false;
 
-    public bool IsBusy => Volatile.Read(ref _commands) >= MostCommands || Volatile.Read(ref _bytes) >= MostBytes;
+    public bool IsBusy =>
+        _come - Volatile.Read(ref _left) >= MostCommands || _comeBytes - Volatile.Read(ref _leftBytes) >= MostBytes;
 
     public bool TryOrder(in Command command, object? origin, out Zxid zxid, out long timeMs)
     {
@@ -49,15 +54,14 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
         Command timed = command with { TimeMs = time.GetUtcNow().ToUnixTimeMilliseconds() };
         ReadOnlyMemory<byte> payload =
             _payloads.Write(new EntryOrigin(replica, ++_number), timed, stays: _leads && !isAlone);
-        Interlocked.Increment(ref _commands);
-        Interlocked.Add(ref _bytes, payload.Length);
-        Core?.Post(new CoreMessage(null, new Proposed(_number, timed, origin, payload)));
+        (_come, _comeBytes) = (_come + 1, _comeBytes + payload.Length);
+        Core?.Post(new CoreMessage(null, new Proposed(_number, origin, payload)));
         return false;
     }
 
     public bool TrySync(object origin)
     {
-        Core?.Post(new CoreMessage(null, new Proposed(++_number, default, origin, default)));
+        Core?.Post(new CoreMessage(null, new Proposed(++_number, origin, default)));
         return false;
     }
 
@@ -69,10 +73,10 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
 
     public void EndGathering() => ActorThread.EndGathering();
 
-    /// <summary>Notes that commands are no longer pending, whatever their outcome.</summary>
+    /// <summary>Notes that commands are over, whatever their outcome. Only the applier calls this.</summary>
     public void Leave(int commands, long bytes)
     {
-        Interlocked.Add(ref _commands, -commands);
-        Interlocked.Add(ref _bytes, -bytes);
+        Volatile.Write(ref _left, _left + commands);
+        Volatile.Write(ref _leftBytes, _leftBytes + bytes);
     }
 }

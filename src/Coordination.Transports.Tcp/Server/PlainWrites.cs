@@ -6,17 +6,19 @@ using Coordination.Transports.Tcp.Streams;
 namespace Coordination.Transports.Tcp.Server;
 
 /// <summary>
-/// The short way of sets and creations that the ensemble executes at once. Their data is copied only once: from the
-/// received bytes into the tree. Whatever is unusual takes the way of all requests, with the same answer.
+/// The short way of sets and creations. Their data is copied from the received bytes into the tree, or into the log of
+/// a replica. Whatever is unusual takes the way of all requests, with the same answer.
 /// </summary>
 internal readonly struct PlainWrites(
-    EnsembleConnection ensemble, ReceiveBuffer received, ServerConnectionRequests requests, ProtocolLimits limits)
-    : IPlainWrites
+    EnsembleConnection ensemble,
+    ReceiveBuffer received,
+    ServerConnectionRequests requests,
+    ProtocolLimits limits,
+    long receivedAt) : IPlainWrites
 {
     public bool IsNext()
     {
-        if (requests.Count > 0
-            || received.TryPeek(limits.MaxFrameBytes, out ReadOnlySpan<byte> frame) != FrameStatus.Complete)
+        if (received.TryPeek(limits.MaxFrameBytes, out ReadOnlySpan<byte> frame) != FrameStatus.Complete)
             return false;
 
         var reader = new JuteReader(frame);
@@ -25,7 +27,11 @@ internal readonly struct PlainWrites(
             or OpCode.CreateContainer or OpCode.CreateTtl;
     }
 
-    public bool TryExecute()
+    public bool TryExecute() => requests.Count == 0 && TryTake(isLogged: false);
+
+    public bool TrySend() => requests.HasRoom && TryTake(isLogged: true);
+
+    private bool TryTake(bool isLogged)
     {
         if (received.TryPeek(limits.MaxFrameBytes, out ReadOnlySpan<byte> frame) != FrameStatus.Complete)
             return false;
@@ -35,29 +41,41 @@ internal readonly struct PlainWrites(
         var wireOp = (OpCode)reader.ReadInt32();
         RequestHeader own =
             requests.Dialect == WireDialect.Coordination ? new RequestHeader(xid, reader.ReadInt32()) : default;
+        var head = new Head(xid, wireOp, own, frame.Length, isLogged);
 
         // Arguments are evaluated from left to right, so the fault is that of the whole request.
-        bool isExecuted = wireOp switch
+        bool isTaken = wireOp switch
         {
-            OpCode.SetData => TryExecute<SetDataRequest, SetDataResponse>(
-                xid, wireOp, own, RequestRecords.ReadSetData(ref reader, limits), reader.Fault),
+            OpCode.SetData => TryTake<SetDataRequest, SetDataResponse>(
+                head, RequestRecords.ReadSetData(ref reader, limits), reader.Fault),
             OpCode.Create or OpCode.Create2 or OpCode.CreateContainer or OpCode.CreateTtl =>
-                TryExecute<CreateRequest, CreateResponse>(
-                    xid, wireOp, own, RequestRecords.ReadCreate(ref reader, wireOp, limits), reader.Fault),
+                TryTake<CreateRequest, CreateResponse>(
+                    head, RequestRecords.ReadCreate(ref reader, wireOp, limits), reader.Fault),
             _ => false,
         };
-        if (isExecuted)
+        if (isTaken)
             received.Skip(FrameScanner.PrefixBytes + frame.Length);
-        return isExecuted;
+        return isTaken;
     }
 
-    private bool TryExecute<T, R>(int xid, OpCode wireOp, in RequestHeader own, in T request, DecodeFault fault)
+    private bool TryTake<T, R>(in Head head, in T request, DecodeFault fault)
         where T : struct, IRequest<R>
         where R : Response
     {
-        if (fault != DecodeFault.None || !ensemble.TryExecuteInside<T, R>(own, request, out Answer<R> answer))
+        if (fault != DecodeFault.None)
             return false;
-        requests.WriteNow(xid, wireOp, answer);
+        if (head.IsLogged)
+        {
+            requests.Expect(new PendingAnswer(head.Xid, head.WireOp, receivedAt) { Bytes = head.FrameBytes });
+            ensemble.Requests.Take(head.Own, request);
+            return true;
+        }
+
+        if (!ensemble.TryExecuteInside<T, R>(head.Own, request, out Answer<R> answer))
+            return false;
+        requests.WriteNow(head.Xid, head.WireOp, answer);
         return true;
     }
+
+    private readonly record struct Head(int Xid, OpCode WireOp, RequestHeader Own, int FrameBytes, bool IsLogged);
 }

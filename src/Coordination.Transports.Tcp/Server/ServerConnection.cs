@@ -50,7 +50,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         Since = Options.TimeProvider.GetUtcNow();
         _input = new ConnectionInput(socket, _secure, server.IsPolled); // Must be ended: nothing fails later.
         _sends = _secure is null ? new(this, new Lock(), socket, _input.Room) : new(this, new Lock(), _secure);
-        _requests = new ServerConnectionRequests(_sends, server.Ensemble, server.Limits.MaxFrameBytes);
+        _requests = new ServerConnectionRequests(_sends, server);
     }
 
     /// <summary>The address of its client; null if the client disconnected at once.</summary>
@@ -138,23 +138,20 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         }
     }
 
-    public void OnAnswer(int xid, in Answer<Response> answer)
+    public void OnAnswer(int xid, in Answer<Response> answer) =>
+        OnAnswers([new OutboundItem(answer.Body, answer.Zxid, xid, answer.Code)]);
+
+    public int OnAnswers(ReadOnlySpan<OutboundItem> items)
     {
-        long elapsed;
-        int bytes;
-        bool isUpdate;
         lock (_sends.Gate)
         {
             if (_isClosing)
-                return;
-            long now = Now();
-            elapsed = now - _requests.Write(answer, out bytes, out isUpdate);
-            Counters.CountLatency(elapsed, answers: 1, now);
+                return 1;
+            int taken = _requests.Write(items);
             OpenIfRoom();
             CloseIfAnswered();
+            return taken;
         }
-
-        _server.Counters.CountAnswer(elapsed, bytes, isUpdate);
     }
 
     public void OnEvent(WatchEvent change)
@@ -324,8 +321,8 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
             return _isClosing ? 1 : 0; // Otherwise more of it has to come.
         }
 
-        if (_ensemble is not null && _requests.AnswerPlain(_ensemble, _received, _server) is > 0 and var answered)
-            return answered;
+        if (_ensemble is not null && _requests.AnswerPlain(_ensemble, _received, now) is > 0 and var taken)
+            return taken;
 
         int most = _ensemble is null ? FrameLimits.LongestGreeting : _server.Limits.MaxFrameBytes;
         int headBytes = RequestRefusal.HeadBytesIn(_requests.Dialect);
@@ -387,8 +384,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         _ensemble.Connect(asked.Request);
     }
 
-    private bool HasRoom() =>
-        _isClosing || (_requests.Count < Options.MaxOutstanding && _requests.Bytes < MostWaitingBytes && !IsFull);
+    private bool HasRoom() => _isClosing || (_requests.HasRoom && !IsFull);
 
     private void OpenIfRoom()
     {

@@ -1,4 +1,3 @@
-using Coordination.Ensemble;
 using Coordination.Ensemble.Connections;
 using Coordination.Internal;
 using Coordination.Protocol;
@@ -13,11 +12,12 @@ namespace Coordination.Transports.Tcp.Server;
 /// request that the server answers itself waits its turn here too: clients expect answers in the order of their
 /// requests. Guarded by the gate of the connection's <see cref="SendBuffer"/>.
 /// </summary>
-internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationEnsemble ensemble, int maxRequestBytes)
+internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationServer server)
 {
     // Null until a request has to wait for its answer.
     private Queue<PendingAnswer>? _pending;
 
+    private long _bytes; // Of the unanswered requests.
     private ConnectionCounters _counters = new();
     private bool _knowsReadOnlyFlag;
     private bool _knowsLimits;
@@ -31,8 +31,8 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationEns
     /// <summary>Requests that are not answered.</summary>
     public int Count => _pending?.Count ?? 0;
 
-    /// <summary>Their bytes.</summary>
-    public long Bytes { get; private set; }
+    /// <summary>Whether the unanswered requests are below their limits of number and size.</summary>
+    public bool HasRoom => Count < server.Options.MaxOutstanding && _bytes < server.Options.MaxBufferedBytes;
 
     /// <summary>The counters of the connection.</summary>
     public ref ConnectionCounters Counters => ref _counters;
@@ -45,7 +45,7 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationEns
     {
         _knowsReadOnlyFlag = asked.HasReadOnlyFlag;
         Dialect = WireExtension.DialectOf(asked.Extension);
-        Limits = PeerLimits.OfServer(maxRequestBytes, asked.Extension);
+        Limits = PeerLimits.OfServer(server.Limits.MaxFrameBytes, asked.Extension);
         _knowsLimits = asked.Extension is { MaxFrameBytes: > 0 };
     }
 
@@ -66,7 +66,7 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationEns
     public void Expect(in PendingAnswer request)
     {
         (_pending ??= new()).Enqueue(request);
-        Bytes += request.Bytes;
+        _bytes += request.Bytes;
     }
 
     /// <summary>Writes an answer that was made at once, while no earlier request is unanswered.</summary>
@@ -74,16 +74,16 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationEns
         where R : Response => Written = Written.With(wireOp, Put(xid, wireOp, answer));
 
     /// <summary>
-    /// Answers the requests that come next, if they are <see cref="PlainGets"/> or <see cref="PlainWrites"/>. Returns
+    /// Takes the requests that come next, if they are <see cref="PlainGets"/> or <see cref="PlainWrites"/>. Returns
     /// their number.
     /// </summary>
-    public int AnswerPlain(EnsembleConnection connection, ReceiveBuffer received, CoordinationServer server)
+    public int AnswerPlain(EnsembleConnection connection, ReceiveBuffer received, long receivedAt)
     {
         var gets = new PlainGets(received, this, sends, server.Options.HighWaterBytes);
         int answered = connection.AnswerGets(ref gets);
         if (answered > 0)
             return answered;
-        var writes = new PlainWrites(connection, received, this, server.Limits);
+        var writes = new PlainWrites(connection, received, this, server.Limits, receivedAt);
         return connection.ExecuteWrites(ref writes);
     }
 
@@ -102,18 +102,38 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationEns
         WriteOwn();
     }
 
-    /// <summary>Writes the ensemble's answer to the oldest request; returns when that was received.</summary>
+    /// <summary>
+    /// Writes the ensemble's answers to the oldest requests, and counts them. It writes the first item, and stops at
+    /// one that is no answer or has no room. Returns the number of answers.
+    /// </summary>
     /// <exception cref="InvalidOperationException">Nothing is unanswered: a bug of the ensemble.</exception>
-    public long Write(in Answer<Response> answer, out int bytes, out bool isUpdate)
+    public int Write(ReadOnlySpan<OutboundItem> items)
     {
-        PendingAnswer request = _pending is { Count: > 0 }
-            ? _pending.Dequeue()
-            : throw new InvalidOperationException("The ensemble has answered, but no request is unanswered.");
-        Bytes -= request.Bytes;
-        isUpdate = WrittenAnswers.IsUpdate(request.WireOp);
-        bytes = Put(request.Xid, request.WireOp, request.Body is null ? answer : answer with { Body = request.Body });
-        WriteOwn();
-        return request.ReceivedAt;
+        TimeProvider time = server.Options.TimeProvider;
+        var together = default(WrittenAnswers); // To requests that were received at the same time.
+        long receivedAt = 0;
+        int taken = 0;
+        do
+        {
+            PendingAnswer request = _pending is { Count: > 0 }
+                ? _pending.Dequeue()
+                : throw new InvalidOperationException("The ensemble has answered, but no request is unanswered.");
+            _bytes -= request.Bytes;
+            if (request.ReceivedAt != receivedAt)
+            {
+                server.Counters.CountAnswers(ref _counters, time, receivedAt, together);
+                (receivedAt, together) = (request.ReceivedAt, default);
+            }
+
+            Answer<Response> answer = items[taken++].Answer;
+            answer = request.Body is null ? answer : answer with { Body = request.Body };
+            together = together.With(request.WireOp, Put(request.Xid, request.WireOp, answer));
+            WriteOwn();
+        }
+        while (taken < items.Length && items[taken].IsAnswer && sends.WaitingBytes < server.Options.HighWaterBytes);
+
+        server.Counters.CountAnswers(ref _counters, time, receivedAt, together);
+        return taken;
     }
 
     /// <summary>Writes an event; returns its bytes.</summary>
@@ -155,8 +175,8 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationEns
         while (_pending is not null && _pending.TryPeek(out PendingAnswer oldest) && oldest.Code is { } code)
         {
             _pending.Dequeue();
-            Bytes -= oldest.Bytes;
-            WriteNow(oldest.Xid, oldest.WireOp, new Answer<Response>(ensemble.LastZxid, code, oldest.Body));
+            _bytes -= oldest.Bytes;
+            WriteNow(oldest.Xid, oldest.WireOp, new Answer<Response>(server.Ensemble.LastZxid, code, oldest.Body));
         }
     }
 }

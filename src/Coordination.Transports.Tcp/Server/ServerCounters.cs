@@ -71,19 +71,18 @@ internal sealed class ServerCounters
 
     public void CountExpired() => Interlocked.Increment(ref _expired);
 
-    /// <summary>An answer was sent.</summary>
-    public void CountAnswer(long timestamps, int bytes, bool isUpdate)
-    {
-        (isUpdate ? Updates : Reads).Add(timestamps, count: 1);
-        Interlocked.Add(ref _sentBytes, bytes);
-    }
-
     /// <summary>Frames of one connection were received together, and some of them answered at once.</summary>
     public void CountBurst(
         ref ConnectionCounters connection, TimeProvider time, long began, int frames, WrittenAnswers answered)
     {
         connection.CountReceived(frames);
         CountReceived(frames);
+        CountAnswers(ref connection, time, began, answered);
+    }
+
+    /// <summary>Counts the answers to requests of one connection that were received together.</summary>
+    public void CountAnswers(ref ConnectionCounters connection, TimeProvider time, long began, WrittenAnswers answered)
+    {
         if (answered.Count == 0)
             return;
         long now = time.GetTimestamp();

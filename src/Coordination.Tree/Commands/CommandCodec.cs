@@ -14,7 +14,6 @@ namespace Coordination.Tree.Commands;
 internal static class CommandCodec
 {
     private const byte Version = 1;
-    private const int MostIdentities = 1024 * 1024;
 
     public static void Write(RecordWriter to, in Command command)
     {
@@ -24,7 +23,7 @@ internal static class CommandCodec
         to.Number(command.Attach);
         to.Number(command.Xid);
         to.Number(command.AckedXid);
-        WriteCaller(to, command.Caller);
+        CallerCodec.Write(to, command.Caller);
         RequestCodec.Write(to, command.Body);
     }
 
@@ -32,8 +31,10 @@ internal static class CommandCodec
     /// <param name="record">The record. The data of the command refers to its memory.</param>
     /// <param name="command">The command without its zxid.</param>
     /// <param name="fault">The reason why the record is invalid.</param>
+    /// <param name="callers">Remembers the caller of the last command; null to decode each anew.</param>
     public static bool TryRead(
-        ReadOnlyMemory<byte> record, out Command command, [NotNullWhen(false)] out string? fault)
+        ReadOnlyMemory<byte> record, out Command command, [NotNullWhen(false)] out string? fault,
+        CallerCodec? callers = null)
     {
         var from = new RecordReader(record.Span);
         byte version = from.Byte();
@@ -44,7 +45,7 @@ internal static class CommandCodec
         int attach = from.Int32("an attach number");
         int xid = from.Int32("an xid");
         int ackedXid = from.Int32("an acknowledged xid");
-        Identities caller = ReadCaller(ref from);
+        Identities caller = callers is null ? CallerCodec.Read(ref from) : callers.Read(ref from, record.Span);
         IRequest body = RequestCodec.Read(ref from, record);
         if (!from.IsBad && from.Position != record.Length)
             from.Fail($"{record.Length - from.Position} bytes follow the command");
@@ -69,37 +70,5 @@ internal static class CommandCodec
             return false;
         attach = found;
         return true;
-    }
-
-    private static void WriteCaller(RecordWriter to, Identities caller)
-    {
-        to.Flag(caller.HasAddress);
-        if (caller.HasAddress)
-        {
-            to.UInt64((ulong)(caller.Address >> 64));
-            to.UInt64((ulong)caller.Address);
-        }
-
-        to.Number(caller.Ids.Count);
-        foreach (AuthId id in caller.Ids)
-        {
-            to.Text(id.Scheme);
-            to.Text(id.Id);
-        }
-    }
-
-    private static Identities ReadCaller(ref RecordReader from)
-    {
-        Identities caller = Identities.Anonymous;
-        if (from.Flag("whether there is an address"))
-            caller = Identities.From(new UInt128(from.UInt64(), from.UInt64()));
-        int count = from.Count(MostIdentities, "the number of identities");
-        for (int i = 0; i < count && !from.IsBad; i++)
-        {
-            string scheme = from.Text(SnapshotFormat.MostTextBytes, "a scheme");
-            caller = caller.With(new AuthId(scheme, from.Text(SnapshotFormat.MostTextBytes, "an identity")));
-        }
-
-        return caller;
     }
 }

@@ -120,6 +120,8 @@ internal ref struct RecordReader(ReadOnlySpan<byte> input)
     public string Text(int most, string what)
     {
         ReadOnlySpan<byte> bytes = Bytes(most, what);
+        if (Ascii.IsValid(bytes))
+            return Encoding.Latin1.GetString(bytes); // Nearly every text, and faster than as UTF-8.
         try
         {
             return StrictUtf8.GetString(bytes);

@@ -99,6 +99,26 @@ public sealed class CommandCodecTests
         }
     }
 
+    [Fact]
+    public void A_remembered_caller_is_never_given_to_another_one() => Cases.ForAll(200, (byte[] steps) =>
+    {
+        Identities ann = Identities.From(1).With(new AuthId("digest", "ann"));
+        Identities[] all =
+        [
+            Identities.Anonymous, Identities.From(1), Identities.From(2), ann, ann.With(new AuthId("digest", "bob")),
+            Identities.From(1).With(new AuthId("digest", "anna")), ann.With(new AuthId("x509", new string('x', 300))),
+        ];
+        var callers = new CallerCodec();
+        foreach (Identities caller in steps.Select(step => all[step % all.Length]))
+        {
+            byte[] record = Write(new Command(default, 0, SessionId.None, 0, 0, 0, caller, new DeleteRequest("/a", 1)));
+
+            Assert.True(CommandCodec.TryRead(record, out Command read, out _, callers));
+            Assert.Equal((caller.HasAddress, caller.Address), (read.Caller.HasAddress, read.Caller.Address));
+            Assert.Equal(caller.Ids, read.Caller.Ids);
+        }
+    });
+
     private static ReadOnlyMemory<byte> DataOf(IRequest request) => request switch
     {
         SetDataRequest set => set.Data,

@@ -42,6 +42,12 @@ internal static class QuickRun
         await uniform.SetupAsync();
         await MeasureAsync("get, uniform over 1 M", 1_500_000, UniformReads.ReadsPerCall, uniform.GetAsync);
         await uniform.CleanupAsync();
+        var bare = new BareReads();
+        await MeasureAsync("the same without the library: path, index, record", 0, UniformReads.ReadsPerCall, () =>
+        {
+            bare.Read();
+            return Task.CompletedTask;
+        });
     }
 
     private static async Task CreateAsync()

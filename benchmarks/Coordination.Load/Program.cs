@@ -27,10 +27,10 @@ if (args is [])
     return 2;
 }
 
-if (args is ["bare", var port, var threads, var dataLength, .. var folder])
+if (args is ["bare", var port, var threads, var dataLength, .. var durable])
 {
     // Started by this program itself.
-    BareServer.Run(Number(port), Number(threads), Number(dataLength), folder.FirstOrDefault());
+    BareServer.Run(Number(port), Number(threads), Number(dataLength), durable.FirstOrDefault(), durable is [_, "apart"]);
     return 0;
 }
 

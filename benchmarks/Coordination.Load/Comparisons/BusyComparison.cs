@@ -7,7 +7,7 @@ namespace Coordination.Load.Comparisons;
 
 /// <summary>
 /// Measures the p99 of our server at 80 % of its own full load. The requests are due in bursts as long as those of the
-/// full load. A bare server gets the same rate, so its p99 is what the machine and the generator add.
+/// full load. A bare server gets 80 % of its own full load too, so its p99 shows what this machine allows.
 /// </summary>
 /// <param name="name">The comparison's name.</param>
 /// <param name="operation">The operation of the load.</param>
@@ -24,15 +24,19 @@ internal sealed class BusyComparison(string name, LoadOperation operation, doubl
         await using LoadServer bare = await LoadServer.StartAsync(ServerKind.Bare, context.Servers);
         var full = new LoadPlan { Operation = operation, WarmUp = context.WarmUp, Measured = context.Measured };
         await RunOnceAsync(context, $"{name}, warm-up", bare, full with { Measured = context.FirstWarmUp / 4 });
-        LoadPlan first = full with { WarmUp = context.FirstWarmUp };
-        LoadResult most = await RunOnceAsync(context, $"{name}, full", ours, first);
+        await RunOnceAsync(context, $"{name}, warm-up", ours, full with { Measured = context.FirstWarmUp });
 
-        LoadPlan busy = full with { Rate = Math.Max(1, (int)(ShareOfFull * most.Throughput)), Burst = full.Depth };
         var board = new Scoreboard(name, ours.Name, best: bare.Name);
         for (int round = 0; round < context.Rounds; round++)
         {
             foreach (LoadServer server in (LoadServer[])[ours, bare])
+            {
+                // The speed of a shared machine changes, so each turn measures the full load anew.
+                LoadResult most = await RunOnceAsync(context, $"{name}, full", server, full);
+                int rate = Math.Max(1, (int)(ShareOfFull * most.Throughput));
+                LoadPlan busy = full with { Rate = rate, Burst = full.Depth };
                 Figures.Add(board, server.Name, await RunOnceAsync(context, name, server, busy));
+            }
         }
 
         board.ShowShare(Figures.P99Us, bare.Name, context.Report);

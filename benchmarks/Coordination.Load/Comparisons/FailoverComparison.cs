@@ -13,6 +13,7 @@ internal sealed class FailoverComparison(string name, Signal signal, double most
 {
     private const string Figure = "ms without a write";
     private const int TurnsPerRound = 3;
+    private const int UsualTickMs = 50;
     private static readonly ServerKind[] Kinds = [ServerKind.OursCluster, ServerKind.ZooKeeperCluster];
 
     public string Name => name;
@@ -31,7 +32,10 @@ internal sealed class FailoverComparison(string name, Signal signal, double most
         }
 
         board?.Judge(new Bar(Figure, 1, IsMost: true), context.Report);
-        return board?.Judge(new Bar(Figure, mostMs, IsMost: true) { IsAbsolute = true }, context.Report) ?? false;
+
+        // Only time-outs show that a leader is stopped, so its bar goes with the heartbeat.
+        double most = signal == Signal.Stop ? mostMs * (context.Servers.TickMs ?? UsualTickMs) / UsualTickMs : mostMs;
+        return board?.Judge(new Bar(Figure, most, IsMost: true) { IsAbsolute = true }, context.Report) ?? false;
     }
 
     private async Task<double> MeasureAsync(ComparisonContext context, LoadServer cluster)

@@ -9,16 +9,16 @@ using Coordination.Load.Servers;
 namespace Coordination.Load.Disks;
 
 /// <summary>
-/// Compares the sets of our durable server with two others on the same disk, in turn.
+/// Compares the sets of our durable server with the limit of its disk, and does the same for two bare servers.
 /// <para>
 /// The <em>disk alone</em> is a <see cref="BareLog"/> that commits batches back to back. Each batch has as many bytes
-/// as our server's mean batch of the same round. It has no clients, so it never waits for a request and has all cores
+/// as the server's mean batch of the same round. It has no clients, so it never waits for a request and has all cores
 /// to itself. The bar is set against it.
 /// </para>
 /// <para>
-/// The <em>bare server</em> has the same clients as ours, so it pays for round trips and shares the cores with the
-/// generator. Its batches are those that its receives bring. It does not receive while it syncs, so a server that does
-/// both at once can be faster.
+/// The <em>bare servers</em> have the same clients as ours, so they pay for round trips and share the cores with the
+/// generator. One receives and syncs in turn, and the other does both at once. Their shares of the disk alone, each at
+/// its own batch, show what this machine allows.
 /// </para>
 /// </summary>
 /// <param name="name">The comparison's name.</param>
@@ -35,41 +35,46 @@ internal sealed class DiskLimitComparison(string name, double share) : IComparis
     {
         await using LoadServer ours = await LoadServer.StartAsync(ServerKind.OursDurable, context.Servers);
         await using LoadServer bare = await LoadServer.StartAsync(ServerKind.BareDurable, context.Servers);
+        await using LoadServer apart = await LoadServer.StartAsync(ServerKind.BareDurableApart, context.Servers);
         using var disk = new BareLog(context.Servers.ZooKeeperData);
-        var contestants = new Contestants(ours, bare, disk, await RecordBytesAsync(ours, Loads[0]));
-        LoadPlan first = Loads[^1] with { WarmUp = context.WarmUp, Measured = context.FirstWarmUp };
-        await RunOnceAsync(context, "warm-up", ours, first);
-        await RunOnceAsync(context, "warm-up", bare, first with { Measured = context.WarmUp });
+        int requestBytes = RequestFrames.SetFrame(Loads[0].Znode(0), new byte[Loads[0].DataLength]).Length;
+        Contestant[] all =
+            [new(ours, await RecordBytesAsync(ours, Loads[0])), new(bare, requestBytes), new(apart, requestBytes)];
+        foreach ((LoadServer server, _) in all)
+        {
+            TimeSpan time = server == ours ? context.FirstWarmUp : context.WarmUp;
+            await RunOnceAsync(context, "warm-up", server, Loads[^1] with { WarmUp = context.WarmUp, Measured = time });
+        }
 
         bool isMet = true;
         foreach (LoadPlan load in Loads)
         {
             string scenario = $"{name} {load.Connections}×{load.Depth}";
             LoadPlan plan = load with { WarmUp = context.WarmUp, Measured = context.Measured };
-            var board = new Scoreboard(scenario, ours.Name, best: bare.Name);
-            for (int round = 0; round < context.Rounds; round++)
-                await RunRoundAsync(context, scenario, contestants, plan, board);
-            isMet &= board.Judge(new Bar(Figures.Throughput, share), context.Report);
-            board.ShowShare(Figures.Throughput, bare.Name, context.Report);
+            Scoreboard[] boards = [.. all.Select(one => new Scoreboard(scenario, one.Server.Name))];
+            for (int turn = 0; turn < context.Rounds * all.Length; turn++)
+                await RunTurnAsync(context, scenario, all[turn % all.Length], disk, plan, boards[turn % all.Length]);
+            isMet &= boards[0].Judge(new Bar(Figures.Throughput, share), context.Report);
+            foreach (Scoreboard board in boards[1..])
+                board.ShowShare(Figures.Throughput, Disk, context.Report);
         }
 
         return isMet;
     }
 
-    private static async Task RunRoundAsync(
-        ComparisonContext context, string scenario, Contestants all, LoadPlan plan, Scoreboard board)
+    private static async Task RunTurnAsync(
+        ComparisonContext context, string scenario, Contestant one, BareLog disk, LoadPlan plan, Scoreboard board)
     {
-        Task<LogActivity> watching = LogActivity.MeasureAsync(all.Ours, plan);
-        Figures.Add(board, all.Ours.Name, await RunOnceAsync(context, scenario, all.Ours, plan));
+        Task<LogActivity> watching = LogActivity.MeasureAsync(one.Server, plan);
+        Figures.Add(board, one.Server.Name, await RunOnceAsync(context, scenario, one.Server, plan));
         LogActivity log = await watching;
-        Figures.Add(board, all.Bare.Name, await RunOnceAsync(context, scenario, all.Bare, plan));
 
-        TimeSpan alone = CommitTime(all.Disk, (int)(log.MeanBatch * all.RecordBytes), plan.Measured / 2);
+        TimeSpan alone = CommitTime(disk, (int)(log.MeanBatch * one.RecordBytes), plan.Measured / 2);
         board.Add(Figures.Throughput, Disk, log.MeanBatch / alone.TotalSeconds);
         double syncUs = log.Syncing.TotalMicroseconds / Math.Max(1, log.Syncs);
         context.Report.Say(
-            $"  a batch has {log.MeanBatch:0.0} records of {all.RecordBytes} bytes; its write and sync take "
-            + $"{alone.TotalMicroseconds:0} µs alone, and {syncUs:0} µs in our server, whose log is busy "
+            $"  a batch has {log.MeanBatch:0.0} records of {one.RecordBytes} bytes; its write and sync take "
+            + $"{alone.TotalMicroseconds:0} µs alone, and {syncUs:0} µs in the server, whose log is busy "
             + $"{100 * log.Syncing / log.Passed:0} % of the time");
     }
 
@@ -120,5 +125,5 @@ internal sealed class DiskLimitComparison(string name, double share) : IComparis
     private static LoadPlan Sets(int connections, int depth) =>
         new() { Operation = LoadOperation.Set, Connections = connections, Depth = depth };
 
-    private sealed record Contestants(LoadServer Ours, LoadServer Bare, BareLog Disk, int RecordBytes);
+    private sealed record Contestant(LoadServer Server, int RecordBytes);
 }

@@ -3,7 +3,7 @@ using Coordination.Load.Servers;
 
 namespace Coordination.Load.Disks;
 
-/// <summary>The work of our server's log during some time, as <c>mntr</c> reports it.</summary>
+/// <summary>The work of a server's log during some time, as <c>mntr</c> reports it.</summary>
 /// <param name="Commits">The number of committed entries.</param>
 /// <param name="Syncs">The number of writes to the log, each with its sync.</param>
 /// <param name="Syncing">The time that these writes took.</param>

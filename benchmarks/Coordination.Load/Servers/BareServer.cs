@@ -33,9 +33,9 @@ internal sealed class BareServer
     private volatile bool _isWatched;
     private int _changes;
 
-    private BareServer(int port, BareAnswers answers, string? folder)
+    private BareServer(int port, BareAnswers answers, string? folder, bool syncsApart)
     {
-        _commits = folder is null ? null : new BareCommits(new BareLog(folder));
+        _commits = folder is null ? null : new BareCommits(new BareLog(folder), syncsApart ? _epoll.Wake : null);
         _answers = answers;
         _listener = RawSocket.Listen(port);
         _epoll.Watch(_listener, _listener.Descriptor);
@@ -46,10 +46,12 @@ internal sealed class BareServer
     /// <param name="threads">The number of threads. The kernel distributes the connections over them.</param>
     /// <param name="dataLength">The length of the data that every get returns, in bytes.</param>
     /// <param name="folder">The folder for the log; null for none.</param>
-    public static void Run(int port, int threads, int dataLength, string? folder)
+    /// <param name="syncsApart">Whether a further thread writes and syncs the log.</param>
+    public static void Run(int port, int threads, int dataLength, string? folder, bool syncsApart)
     {
         var answers = new BareAnswers(dataLength);
-        BareServer[] all = [.. Enumerable.Range(0, threads).Select(_ => new BareServer(port, answers, folder))];
+        BareServer[] all =
+            [.. Enumerable.Range(0, threads).Select(_ => new BareServer(port, answers, folder, syncsApart))];
         foreach (BareServer one in all)
             one._all = all;
         Thread[] running = [.. all.Select(one => new Thread(one.Serve))];
@@ -98,9 +100,15 @@ internal sealed class BareServer
     /// <summary>Answers all complete requests. Returns false if the connection is over.</summary>
     private bool TryAnswer(Client client, ReadOnlySpan<byte> received)
     {
+        if (_commits is not null && received.StartsWith("mntr"u8))
+        {
+            client.Socket.SendAll(_commits.Figures);
+            return false;
+        }
+
         _sending.Clear();
         bool isOpen = true;
-        bool writes = false;
+        int writes = 0;
         int changes = 0;
         ReadOnlySpan<byte> all = received;
         FrameStatus status;
@@ -110,7 +118,7 @@ internal sealed class BareServer
             received = received[(FrameScanner.PrefixBytes + length)..];
             var operation = (OpCode)BinaryPrimitives.ReadInt32BigEndian(request[sizeof(int)..]);
             _answers.Write(_sending, operation, request);
-            writes |= operation is OpCode.SetData or OpCode.Create;
+            writes += operation is OpCode.SetData or OpCode.Create ? 1 : 0;
             switch (operation)
             {
                 case OpCode.SetData:
@@ -129,8 +137,8 @@ internal sealed class BareServer
         client.Begun = received.ToArray(); // This allocates nothing if there is no rest.
         if (changes > 0)
             Announce(changes);
-        if (writes && _commits is not null)
-            _commits.Add(client.Socket, all[..^received.Length], _sending.WrittenSpan);
+        if (writes > 0 && _commits is not null)
+            _commits.Add(client.Socket, all[..^received.Length], writes, _sending.WrittenSpan);
         else
             isOpen &= client.Socket.SendAll(_sending.WrittenSpan);
         return isOpen && status != FrameStatus.Malformed;

@@ -98,7 +98,7 @@ internal sealed class LoadServer : IAsyncDisposable
         long began = Stopwatch.GetTimestamp();
         var server = new LoadServer(NameOf(kind, parent), endPoint, Run(start, folder))
         {
-            HasZnodes = kind is not (ServerKind.Bare or ServerKind.BareDurable),
+            HasZnodes = kind is not (ServerKind.Bare or ServerKind.BareDurable or ServerKind.BareDurableApart),
             DataDirectory = ServerProgram.DataDirectory(folder.FullName),
         };
         if (!server.WaitForSession(began))
@@ -188,6 +188,7 @@ internal sealed class LoadServer : IAsyncDisposable
         ServerKind.EtcdCluster => "etcd ×3",
         ServerKind.Bare => "bare server",
         ServerKind.BareDurable => $"bare server on {data.TrimEnd('/')}",
+        ServerKind.BareDurableApart => "bare server, two threads",
         _ => $"ZooKeeper on {data.TrimEnd('/')}",
     };
 

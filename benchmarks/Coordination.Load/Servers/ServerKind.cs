@@ -21,6 +21,9 @@ internal enum ServerKind
     /// <summary>A <see cref="BareServer"/> that syncs all writes to a disk before it answers them.</summary>
     BareDurable,
 
+    /// <summary>The same, with a second thread that only writes and syncs.</summary>
+    BareDurableApart,
+
     /// <summary>A single Apache ZooKeeper, with its data on the file system of temporary files.</summary>
     ZooKeeper,
 

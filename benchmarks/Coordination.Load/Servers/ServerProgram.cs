@@ -23,6 +23,7 @@ internal static class ServerProgram
         ServerKind.OursDurableAot => Quiet(AotBinary(options), [.. OursArguments(port), .. DataArguments(folder)]),
         ServerKind.Bare => Bare(options.Plan, port),
         ServerKind.BareDurable => Bare(options.Plan, port, folder),
+        ServerKind.BareDurableApart => Bare(options.Plan, port, folder, "apart"),
         _ => Quiet("java", ZooKeeperArguments(options, port, folder)),
     };
 
@@ -53,11 +54,11 @@ internal static class ServerProgram
 
     // The raw generator sends requests on one thread, and another core is left for the server. For sessions it uses
     // every core itself, and events are mostly the server's work.
-    private static ProcessStartInfo Bare(LoadPlan plan, int port, params IEnumerable<string> folder)
+    private static ProcessStartInfo Bare(LoadPlan plan, int port, params IEnumerable<string> durable)
     {
         bool isPerCore = plan.Operation is LoadOperation.Sessions or LoadOperation.Events;
         int threads = isPerCore ? Environment.ProcessorCount : 1;
-        return Self(["bare", Text(port), Text(threads), Text(plan.DataLength), .. folder]);
+        return Self(["bare", Text(port), Text(threads), Text(plan.DataLength), .. durable]);
     }
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);

@@ -14,18 +14,24 @@ namespace Coordination.Ensemble;
 public sealed partial class CoordinationEnsemble
 {
     /// <summary>What ZooKeeper calls the server's state; null while no client is served.</summary>
-    internal string? Mode => Look(static state => state switch
+    internal string? Mode => Look(state => state switch
     {
         { Failure: not null } => null,
         { ServesReaders: true } => "read-only",
         { IsSuspended: true } or { IsProven: false } => null,
         { IsOneOfSeveral: false } => "standalone",
-        { Leads: true } => "leader",
+        { Leads: true } => IsOnlyMember() ? "standalone" : "leader",
         _ => "follower",
     });
 
     /// <summary>Whether no client is served, or only those that read.</summary>
     internal bool IsSuspended => _state.IsSuspended;
+
+    /// <inheritdoc cref="ServingState.IsProven" />
+    internal bool IsProven => _state.IsProven;
+
+    /// <summary>Whether the cluster has no other member at present. It must wait for no lock.</summary>
+    internal Func<bool> IsOnlyMember { get; set; } = static () => false;
 
     /// <summary>The data of <c>/zookeeper/config</c>.</summary>
     internal ReadOnlyMemory<byte> Config => Look(static state => Reconfiguration.Read(state).Data);

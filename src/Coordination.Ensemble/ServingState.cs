@@ -224,10 +224,13 @@ internal sealed class ServingState
         !IsOneOfSeveral || Options.TimeProvider.GetTimestamp() <= Volatile.Read(ref ServesUntil)
         || PlantedBugs.IsOn(PlantedBugs.ServesUnproven);
 
+    /// <summary>Whether clients may be answered. Costs nothing if there is one replica.</summary>
+    public bool MayServe => !IsOneOfSeveral || IsSuspended || IsProven;
+
     /// <summary>
-    /// Whether clients may be answered; if not, all are disconnected. Costs nothing if there is one replica.
+    /// Whether clients may be answered. If not, all are disconnected: call <see cref="Wake"/> when the gate is left.
     /// </summary>
-    public bool MayServe() => !IsOneOfSeveral || IsSuspended || IsProven || LetGo();
+    public bool MayServeOrLetGo() => MayServe || LetGo();
 
     /// <summary>Disconnects all clients.</summary>
     public void Suspend()

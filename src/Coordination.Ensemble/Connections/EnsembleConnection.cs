@@ -80,15 +80,8 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         EnsembleConnection? woken;
         lock (State.Gate)
         {
-            if (Phase == ConnectionPhase.Closed || !State.MayServe())
-                return;
-            if (Phase != ConnectionPhase.Accepted)
-                throw new InvalidOperationException("A connection can ask for a session only once.");
-            Phase = ConnectionPhase.Connecting;
-            if (State.IsSuspended)
-                State.Sessions.OpenReadOnly(this, request, fresh);
-            else
-                State.Sessions.Open(this, request, fresh);
+            if (Phase != ConnectionPhase.Closed && State.MayServeOrLetGo())
+                Open(request, fresh);
             woken = State.TakeWoken();
         }
 
@@ -242,13 +235,20 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
 
     public bool TryProveAlive()
     {
+        EnsembleConnection? woken;
         lock (State.Gate)
         {
-            if (Phase != ConnectionPhase.Open || Session is { IsReadOnly: true } || !State.MayServe())
-                return false;
-            State.Sessions.MarkHeard(Session!); // Not null: it is open.
-            return true;
+            if (Phase == ConnectionPhase.Open && !IsReadOnly && State.MayServeOrLetGo())
+            {
+                State.Sessions.MarkHeard(Session!); // Not null: it is open.
+                return true;
+            }
+
+            woken = State.TakeWoken();
         }
+
+        State.Wake(woken);
+        return false;
     }
 
     public void Dispose()
@@ -351,19 +351,31 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         State.Enqueue(this, new OutboundItem(why));
     }
 
-    // Notes a sign of life. False if the connection takes no request.
+    // Notes a sign of life. False if the connection takes no request. Wake the woken connections afterwards.
     private bool TryHear()
     {
-        if (Phase == ConnectionPhase.Closed || !State.MayServe())
+        if (Phase == ConnectionPhase.Closed || !State.MayServeOrLetGo())
             return false;
         if (Session is { } session && !PlantedBugs.IsOn(PlantedBugs.RequestsAreNoSignOfLife))
             State.Sessions.MarkHeard(session);
         return true;
     }
 
-    // Whether nothing else has to reach its client before an answer that is made now.
+    private void Open(in ConnectRequest request, SessionPassword fresh)
+    {
+        if (Phase != ConnectionPhase.Accepted)
+            throw new InvalidOperationException("A connection can ask for a session only once.");
+        Phase = ConnectionPhase.Connecting;
+        if (State.IsSuspended)
+            State.Sessions.OpenReadOnly(this, request, fresh);
+        else
+            State.Sessions.Open(this, request, fresh);
+    }
+
+    // Whether nothing else has to reach its client before an answer that is made now. It changes nothing: if the
+    // replica may not serve, the request goes on to Send, which disconnects the clients.
     private bool AnswersAtOnce() =>
-        Phase == ConnectionPhase.Open && Requests.IsEmpty && IsIdentified && State.MayServe()
+        Phase == ConnectionPhase.Open && Requests.IsEmpty && IsIdentified && State.MayServe
         && (!Outbox.IsScheduled || PlantedBugs.IsOn(PlantedBugs.OvertakesEvents));
 
     // False if it is not certain that the tree has the data, and that the client may have it.

@@ -5,8 +5,9 @@ namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
 /// Decides whether this replica may serve clients. It must know a leader, and must have applied the first entry of that
-/// leader's term, and so all earlier committed entries. Otherwise it disconnects its clients after two election
-/// time-outs, so that they find another replica in time. It belongs to the applier's thread.
+/// leader's term, and so all earlier committed entries. Otherwise it disconnects its clients two election
+/// time-outs after it was last confirmed, or earlier, so that they find another replica in time. It belongs to the
+/// applier's thread.
 /// </summary>
 /// <param name="ensemble">The ensemble that serves the clients.</param>
 /// <param name="silent">Ends the sessions of dead replicas while this replica leads.</param>
@@ -70,7 +71,7 @@ internal sealed class Standing(
             silent.ExpireSessions(ensemble);
             Upkeep?.Invoke();
         }
-        else if (++_ticksWithout > patience && !ensemble.IsSuspended)
+        else if ((++_ticksWithout > patience || !ensemble.IsProven) && !ensemble.IsSuspended)
         {
             ensemble.Suspend();
         }

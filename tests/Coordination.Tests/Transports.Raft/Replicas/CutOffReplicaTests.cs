@@ -1,0 +1,77 @@
+using Coordination.Requests;
+using Coordination.Testing;
+using Coordination.Testing.Contracts;
+using Coordination.Transports;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>
+/// A replica that was not confirmed for two election time-outs closes its connections. Third-party clients rely on it:
+/// they would wait for most of their session time-out.
+/// </summary>
+public sealed class CutOffReplicaTests
+{
+    // Two election time-outs, and a few ticks.
+    private const int PatienceMs = 1_200;
+
+    [Theory, InlineData(true), InlineData(false)]
+    public Task It_closes_the_connection_of_an_idle_client(bool leads) => Simulation.SweepAsync(3, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte served = leads ? world.Leader : (byte)(world.Leader % 3 + 1);
+        await using BareConnection idle = await ConnectAsync(simulation, world.TransportOf(served));
+
+        for (byte id = 1; id <= 3; id++)
+        {
+            world.Network.Cut(id, served);
+            world.Network.Cut(served, id);
+        }
+
+        await world.PassAsync(PatienceMs);
+
+        Assert.Equal(CloseReason.Disconnected, idle.Closed);
+        await world.StopAllAsync();
+    });
+
+    [Theory, InlineData("send"), InlineData("execute"), InlineData("prove"), InlineData("connect")]
+    public Task The_call_that_finds_it_unconfirmed_closes_all_connections(string call) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte leader = world.Leader;
+        byte served = (byte)(leader % 3 + 1);
+        await using BareConnection idle = await ConnectAsync(simulation, world.TransportOf(served));
+        var sink = new BareConnection(simulation.TimeProvider);
+        using ITransportConnection calling = world.TransportOf(served).Open(sink);
+        var connect = new ConnectRequest(SessionId.None, default, 40_000, Zxid.None, AcceptsReadOnly: false);
+        if (call != "connect")
+            calling.Connect(connect);
+        await world.PassAsync(100);
+        world.Network.Cut(served, leader); // It still hears its leader, so no tick suspends it.
+        await world.PassAsync(PatienceMs);
+
+        var header = new RequestHeader(1, AckedXid: 0);
+        var exists = new ExistsRequest(ZPath.Root, Watch: false);
+        if (call == "connect")
+            calling.Connect(connect);
+        else if (call == "prove")
+            Assert.False(calling.TryProveAlive());
+        else if (call == "execute")
+            Assert.False(calling.TryExecute(header, exists, out Answer<ExistsResponse> _));
+        if (call is "send" or "execute")
+            calling.Send(header, exists);
+        await world.PassAsync(1);
+
+        Assert.Equal((CloseReason.Disconnected, CloseReason.Disconnected), (sink.Closed, idle.Closed));
+        await world.StopAllAsync();
+    });
+
+    private static async Task<BareConnection> ConnectAsync(Simulation simulation, ITransport transport)
+    {
+        var connection = new BareConnection(simulation.TimeProvider);
+        await connection.ConnectAsync(transport, default, TimeSpan.FromSeconds(40), Zxid.None);
+        return connection;
+    }
+}

@@ -73,7 +73,7 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
     public static RestoredTree? TryLoad(
         IStorageFile file, LogPosition position, out string? fault, IWorkScheduler? background = null)
     {
-        fault = "its header is invalid.";
+        fault = "at offset 0: its header is invalid.";
         if (!SnapshotHeader.TryRead(file, out SnapshotHeader? header, out int length)
             || !ClusterOrigin.TryRead(header.Members.Context.Span, out ClusterOrigin origin))
             return null;

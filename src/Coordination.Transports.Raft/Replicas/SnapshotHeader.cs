@@ -9,6 +9,8 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <summary>
 /// The header of a snapshot file, which precedes the tree; little-endian:
 /// <code>magic u64 | version u32 | crc32c u32 of the rest | length u32 | index i64 | term i64 | members</code>
+/// Every later format keeps the first 20 bytes and the extent of the checksum, and adds its version minus 1 to the
+/// checksum. So a damaged version is not taken for a later format.
 /// </summary>
 /// <param name="Position">The last entry that the tree contains.</param>
 /// <param name="Members">The members at this entry.</param>
@@ -32,7 +34,7 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
         BinaryPrimitives.WriteInt64LittleEndian(span[20..], Position.Index);
         BinaryPrimitives.WriteInt64LittleEndian(span[28..], Position.Term);
         members.CopyTo(span[MembersAt..]);
-        BinaryPrimitives.WriteUInt32LittleEndian(span[ChecksumAt..], Checksum.Of(span[CheckedAt..]));
+        BinaryPrimitives.WriteUInt32LittleEndian(span[ChecksumAt..], ChecksumOf(span, Version));
         return bytes;
     }
 
@@ -48,22 +50,22 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
         byte[] front = new byte[MembersAt];
         if (file.Read(0, front) < front.Length || BinaryPrimitives.ReadUInt64LittleEndian(front) != Magic)
             return false;
+        int members = BinaryPrimitives.ReadInt32LittleEndian(front.AsSpan(CheckedAt));
+        if (members is < 0 or > MostBytes)
+            return false;
         uint version = BinaryPrimitives.ReadUInt32LittleEndian(front.AsSpan(8));
+        byte[] whole = new byte[MembersAt + members];
+        if (file.Read(0, whole) < whole.Length
+            || ChecksumOf(whole, version) != BinaryPrimitives.ReadUInt32LittleEndian(whole.AsSpan(ChecksumAt)))
+            return false;
         if (version > Version)
         {
             throw new StorageException(
                 StorageFault.TooNew, $"A snapshot has format {version}, and this version reads up to {Version}.");
         }
 
-        int members = BinaryPrimitives.ReadInt32LittleEndian(front.AsSpan(CheckedAt));
-        if (members is < 0 or > MostBytes)
+        if (!MembershipCodec.TryDecode(whole.AsSpan(MembersAt), out Membership? membership))
             return false;
-        byte[] whole = new byte[MembersAt + members];
-        if (file.Read(0, whole) < whole.Length
-            || Checksum.Of(whole.AsSpan(CheckedAt)) != BinaryPrimitives.ReadUInt32LittleEndian(whole.AsSpan(ChecksumAt))
-            || !MembershipCodec.TryDecode(whole.AsSpan(MembersAt), out Membership? membership))
-            return false;
-
         length = whole.Length;
         var position = new LogPosition(
             BinaryPrimitives.ReadInt64LittleEndian(whole.AsSpan(20)),
@@ -71,4 +73,7 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
         header = new SnapshotHeader(position, membership);
         return true;
     }
+
+    private static uint ChecksumOf(ReadOnlySpan<byte> header, uint version) =>
+        unchecked(Checksum.Of(header[CheckedAt..]) + version - 1);
 }

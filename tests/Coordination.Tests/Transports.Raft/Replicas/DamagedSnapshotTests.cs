@@ -20,6 +20,14 @@ public sealed class DamagedSnapshotTests
     });
 
     [Fact]
+    public Task A_changed_version_is_damage_too() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest[] worlds = await SendAsync(simulation, static file => file.Bytes[8] ^= 2);
+
+        Assert.Single(worlds, world => world.Disk.Files.Keys.Any(IsSetAside));
+    });
+
+    [Fact]
     public Task One_that_cannot_be_read_stays_and_another_is_sent() => Simulation.SweepAsync(3, async simulation =>
     {
         ReplicaUnderTest[] worlds = await SendAsync(simulation, static file => file.IsUnreadable = true);

@@ -130,7 +130,8 @@ internal sealed class LastGoodFile(string file, IReadOnlyList<ZPath> paths, bool
 
     private void WriteNew(string path, IReadOnlyList<ConfigDocument> documents)
     {
-        using FileStream stream = File.Create(path);
+        // On Linux, a flush to the disk does not report its failure. A write that waits for the disk does.
+        using FileStream stream = File.Create(path, bufferSize: 64 << 10, FileOptions.WriteThrough);
         if (Only is null)
         {
             JsonSerializer.Serialize(

@@ -28,6 +28,7 @@ internal static class EventIds
     public const int NoRoomForSnapshot = 5026;
     public const int ChangeWaits = 5027;
     public const int ClockBehind = 5028;
+    public const int OnlyMember = 5029;
     public const int DiscoveryFailed = 5040;
     public const int FoundersUnnamed = 5041;
     public const int LeaderKnown = 5042;
@@ -35,4 +36,5 @@ internal static class EventIds
     public const int Leaderless = 5044;
     public const int CatchesUp = 5045;
     public const int DiskHangs = 5046;
+    public const int StoppedLate = 5047;
 }

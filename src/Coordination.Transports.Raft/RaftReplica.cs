@@ -184,7 +184,8 @@ public sealed class RaftReplica : IAsyncDisposable
     /// <param name="cancellationToken">Stops the waiting. The member may still be added.</param>
     /// <exception cref="ArgumentException">The number is 0, or the address is not <c>host:port</c>.</exception>
     /// <exception cref="InvalidOperationException">
-    /// A member with another directory has the number, more than 7 members would vote, or this replica has no cluster.
+    /// A member with another directory has the number, more than 7 members would vote, or this replica has no cluster
+    /// or has <see cref="RaftReplicaOptions.FixedPeers"/>.
     /// </exception>
     /// <exception cref="IOException">
     /// This replica failed during the call. The member may or may not be added.
@@ -210,7 +211,8 @@ public sealed class RaftReplica : IAsyncDisposable
     /// <param name="id">The number of the member. Any replica of the cluster can remove it.</param>
     /// <param name="cancellationToken">Stops the waiting. The member may still be removed.</param>
     /// <exception cref="InvalidOperationException">
-    /// No voting member would be left, or this replica has no cluster.
+    /// No voting member would be left, or this replica has no cluster or has
+    /// <see cref="RaftReplicaOptions.FixedPeers"/>.
     /// </exception>
     /// <exception cref="IOException">
     /// This replica failed during the call. The member may or may not be removed.
@@ -220,7 +222,9 @@ public sealed class RaftReplica : IAsyncDisposable
 
     /// <summary>
     /// Stops the replica. A leader first hands leadership over to another member. Then all connections are closed,
-    /// pending writes are finished, and the directory is released.
+    /// pending writes are finished, and the directory is released. With the default
+    /// <see cref="EnsembleOptions.ShutdownTimeout"/>, it returns within 10 s. If the disk hangs, it logs a warning, and
+    /// the directory stays locked until the disk answers.
     /// </summary>
     public async ValueTask DisposeAsync()
     {

@@ -77,6 +77,8 @@ public sealed class RaftReplicaOptions : EnsembleOptions
             faults.AddError($"Replica {Replica} is an observer, but with FindPeers 1 to {FounderCount} must vote.");
         if (FindPeers is not null && Peers.Count != 1)
             faults.AddError("With FindPeers, Peers must name this replica and no other.");
+        if (FixedPeers && (AllowReconfiguration || FindPeers is not null || FindAddress is not null))
+            faults.AddError("FixedPeers cannot be combined with AllowReconfiguration, FindPeers or FindAddress.");
         // A single founder would found another cluster whenever it starts with an empty directory.
         if (FounderCount is < 2 or > MemberChange.MostVoters)
             faults.AddError($"FounderCount is {FounderCount}; it must be from 2 to {MemberChange.MostVoters}.");
@@ -92,6 +94,13 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// without a cluster.
     /// </summary>
     public IReadOnlyList<RaftPeer> Peers { get; set; } = [];
+
+    /// <summary>
+    /// Whether <see cref="Peers"/> is binding, for a cluster whose members never change. The replica then refuses a
+    /// directory whose cluster has other numbers, dials no other addresses, and adds or removes no member. To move a
+    /// member, restart all with its new address. Default: false.
+    /// </summary>
+    public bool FixedPeers { get; set; }
 
     /// <summary>
     /// Returns the replicas that a registry knows at present, if their addresses cannot be configured. Then

@@ -12,7 +12,8 @@ namespace Coordination.Transports.Raft.Peers;
 /// <summary>
 /// Connects this replica to the others over TCP. It dials a member at its address in the options or in the cluster's
 /// configuration. If this replica has missed a change, it does not know a new member yet. It then dials the address
-/// from which the member has dialled, because that member may be the leader.
+/// from which the member has dialled, because that member may be the leader. With
+/// <see cref="RaftReplicaOptions.FixedPeers"/> it dials only the addresses in the options.
 /// </summary>
 internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPeers
 {
@@ -177,7 +178,11 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
 
     private void OnDialled(ReplicaIdentity from, IPEndPoint endPoint)
     {
-        string address = endPoint.ToString();
+        string? address = options.FixedPeers
+            ? options.Peers.FirstOrDefault(seed => seed.Id == from.ReplicaId)?.Address
+            : endPoint.ToString();
+        if (address is null)
+            return;
         lock (_gate)
         {
             if (!_routes.TryGetValue(from.ReplicaId, out Route? route))
@@ -204,6 +209,8 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     private string[] AddressesOf(Member member, string? left)
     {
         string[] named = [.. options.Peers.Where(seed => seed.Id == member.Id).Select(seed => seed.Address)];
+        if (options.FixedPeers)
+            return named;
         bool areOld = left is not null && named.Contains(left);
         string[] all = areOld ? [member.Address, .. named] : [.. named, member.Address];
         return [.. all.Where(address => address.Length > 0).Distinct(StringComparer.Ordinal)];

@@ -19,7 +19,8 @@ internal static class NamedPeers
         : [.. Enumerable.Range(1, options.FounderCount).Select(id => new RaftPeer((byte)id, ""))];
 
     /// <summary>
-    /// Returns both lists if they differ, else null. Throws if a member of a cluster is started without peers.
+    /// Returns both lists if they differ, else null. Throws if a member of a cluster is started without peers, or with
+    /// other fixed ones.
     /// </summary>
     public static (string Named, string Members)? Compare(
         RaftReplicaOptions options, DataDirectory directory, Membership members)
@@ -32,10 +33,11 @@ internal static class NamedPeers
         if (named.AsSpan().SequenceEqual(known))
             return null;
         string others = string.Join(", ", known);
-        if (!isAlone)
+        if (!isAlone && !options.FixedPeers)
             return (string.Join(", ", named), others);
+        string wrong = isAlone ? "no Peers" : $"the replicas {string.Join(", ", named)}";
         throw new StorageException(StorageFault.Foreign,
-            $"{directory.Storage.Locate("")} belongs to a cluster of the replicas {others}, and the options name no "
-            + "Peers.");
+            $"{directory.Storage.Locate("")} belongs to a cluster of the replicas {others}, and the options name "
+            + $"{wrong}.");
     }
 }

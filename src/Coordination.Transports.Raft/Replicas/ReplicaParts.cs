@@ -31,4 +31,15 @@ internal sealed class ReplicaParts
         Sender.Stop();
         Receiver.Stop();
     }
+
+    /// <summary>Stops all parts, and waits until their present work has ended. Call it only once.</summary>
+    public async ValueTask StopAsync()
+    {
+        await Core.StopAsync().ConfigureAwait(false);
+        await Applier.StopAsync().ConfigureAwait(false);
+        await Taker.StopAsync().ConfigureAwait(false);
+        await Sender.StopAsync().ConfigureAwait(false);
+        await Receiver.StopAsync().ConfigureAwait(false);
+        await Writer.StopAsync().ConfigureAwait(false);
+    }
 }

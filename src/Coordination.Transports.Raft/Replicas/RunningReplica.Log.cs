@@ -57,9 +57,23 @@ internal sealed partial class RunningReplica
 
         [LoggerMessage(
             EventIds.OtherPeers,
-            LogLevel.Information,
+            LogLevel.Warning,
             "The options name the replicas {Named}, but the cluster has {Members}. The cluster's own list is used.")]
         public static partial void OtherPeers(ILogger logger, string named, string members);
+
+        [LoggerMessage(
+            EventIds.OnlyMember,
+            LogLevel.Warning,
+            "Replica {Self} has FindPeers, but is the only member of its cluster, so its writes are on one disk. Start "
+            + "the others with empty directories, and add them.")]
+        public static partial void OnlyMember(ILogger logger, byte self);
+
+        [LoggerMessage(
+            EventIds.StoppedLate,
+            LogLevel.Warning,
+            "The replica in {Directory} has not stopped within {Seconds} s, most likely because its disk hangs. All "
+            + "answered writes are on the disk. The directory stays locked until it has stopped, or the process ends.")]
+        public static partial void StoppedLate(ILogger logger, string directory, double seconds);
 
         [LoggerMessage(
             EventIds.ChangeWaits,

@@ -15,7 +15,9 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <summary>Creates, connects and ends the parts of a replica.</summary>
 internal sealed partial class RunningReplica : IAsyncDisposable
 {
+    // Together they are the 10 s within which a replica ends.
     private static readonly TimeSpan LongestHandOver = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan LongestStop = TimeSpan.FromSeconds(6);
 
     private readonly RaftReplicaOptions _options;
     private readonly DataDirectory _directory;
@@ -130,6 +132,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
                 "This replica has no cluster. To let others join it, start it with Peers that name its own address.");
         }
 
+        if (_options.FixedPeers)
+            throw new InvalidOperationException("This replica has FixedPeers, so it changes no member.");
         if (_changes is not { } changes)
             throw new InvalidOperationException("The cluster of this replica is not founded yet.");
         using LongWait waiting = new LongWaits(_options.TimeProvider).Begin(() => Log.ChangeWaits(
@@ -147,24 +151,26 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     {
         if (IsAlone || _isDisposed != 0 || _failure is not null || _parts is not { } parts)
             return;
-        var ended = new Completion<bool>(_scheduler);
         TimeSpan patience = 2 * new RaftConfig { Id = _options.Replica }.ElectionTicks * _options.Tick;
-        ITimer late = _options.TimeProvider.CreateOwnTimer(
-            static ended => ((Completion<bool>)ended!).TrySetResult(false), // Not null: it is the state.
-            ended,
+        await TimeLimit.TryWaitAsync(
+            _options.TimeProvider,
             patience < LongestHandOver ? patience : LongestHandOver,
-            Timeout.InfiniteTimeSpan);
-        await using (late.ConfigureAwait(false))
-        {
-            parts.Core.Post(new CoreMessage(null, HandedOver: ended));
-            await ended.Task.ConfigureAwait(false);
-        }
+            ended => parts.Core.Post(new CoreMessage(null, HandedOver: ended))).ConfigureAwait(false);
     }
 
+    /// <summary>Ends the replica. If the disk hangs, it returns before the directory is released.</summary>
     public async ValueTask DisposeAsync()
     {
         if (Interlocked.Exchange(ref _isDisposed, 1) != 0)
             return;
+        TimeSpan afterClients = _options.ShutdownTimeout + TimeSpan.FromSeconds(1);
+        TimeSpan limit = afterClients > LongestStop ? afterClients : LongestStop;
+        if (!await TimeLimit.TryRunAsync(_options.TimeProvider, limit, StopAsync).ConfigureAwait(false))
+            Log.StoppedLate(_logger, _directory.Storage.Locate(""), limit.TotalSeconds);
+    }
+
+    private async ValueTask StopAsync()
+    {
         _changes?.End(new ObjectDisposedException(nameof(RaftReplica)), isRemoved: false);
         _discovery?.Dispose();
         lock (_joining)
@@ -176,15 +182,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         await Ensemble.DisposeAsync().ConfigureAwait(false);
         await _peers.DisposeAsync().ConfigureAwait(false);
         if (_parts is { } parts)
-        {
-            await parts.Core.StopAsync().ConfigureAwait(false);
-            await parts.Applier.StopAsync().ConfigureAwait(false);
-            await parts.Taker.StopAsync().ConfigureAwait(false);
-            await parts.Sender.StopAsync().ConfigureAwait(false);
-            await parts.Receiver.StopAsync().ConfigureAwait(false);
-            await parts.Writer.StopAsync().ConfigureAwait(false);
-        }
-
+            await parts.StopAsync().ConfigureAwait(false);
         _log?.Dispose();
         _directory.Dispose();
     }
@@ -255,8 +253,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             _directory, recovered, fault => Log.SnapshotLeftOut(_logger, fault), newest, told);
         RaftCore core = FirstCore.Create(_options, _directory.Identity, restored, recovered, _random);
         _exchanges.Begin(restored.Header.Position.Index);
-        if (NamedPeers.Compare(_options, _directory, core.Members) is { } others)
-            Log.OtherPeers(_logger, others.Named, others.Members);
+        CompareWithOptions(core.Members, isNew: told is not null);
         var levels = new FeatureLevels(_options.Replica, _options.FeatureLevel);
         levels.Follow(core);
         Ensemble.Install(restored.Tree);
@@ -299,6 +296,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         Commands.Core = parts.Core;
         Ensemble.ReplicaFigures = parts.Core.Figures;
         Ensemble.Members = () => Members is { } members ? ConfigText.Write(members) : default;
+        Ensemble.IsOnlyMember = () => Members?.Members.Length == 1;
         Ensemble.Places = new StoragePlaces(
             _directory.Storage.Locate(SnapshotFiles.Directory),
             _directory.Storage.Locate(SegmentName.Directory),
@@ -306,6 +304,14 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             () => parts.Taker.LastZxid);
         _switch.Target = new PeerInbox(parts, _silent, _roster, levels, OnRemoved, Fail);
         return parts;
+    }
+
+    private void CompareWithOptions(Membership members, bool isNew)
+    {
+        if (NamedPeers.Compare(_options, _directory, members) is { } others)
+            Log.OtherPeers(_logger, others.Named, others.Members);
+        if (_options.FindPeers is not null && members.Members.Length == 1 && !isNew)
+            Log.OnlyMember(_logger, _options.Replica);
     }
 
     private void BeginParts(ReplicaParts parts)
@@ -321,6 +327,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             if (!IsAlone)
                 parts.Core.Post(tick);
             parts.Watch.Look(interval);
+            if (_log?.Breakage is { } breakage)
+                Fail(breakage); // Without writes, the writer would never notice it.
         }
     }
 

@@ -20,6 +20,7 @@ internal sealed class SegmentPreparer(DataDirectory directory) : IThreadPoolWork
 
     private readonly Lock _gate = new();
     private IStorageFile? _file;
+    private StorageException? _breakage;
     private int _filled;
     private bool _isWanted;
 
@@ -28,6 +29,12 @@ internal sealed class SegmentPreparer(DataDirectory directory) : IThreadPoolWork
     /// again.
     /// </summary>
     public StorageException? Failure { get; private set; }
+
+    /// <summary>
+    /// The error with which the disk has failed a write or a sync, although it is not full; null if there was none. It
+    /// is final. Any thread may read it.
+    /// </summary>
+    public StorageException? Breakage => Volatile.Read(ref _breakage);
 
     private IStorage Storage => directory.Storage;
 
@@ -54,6 +61,8 @@ internal sealed class SegmentPreparer(DataDirectory directory) : IThreadPoolWork
         lock (_gate)
         {
             _isWanted = false;
+            if (_breakage is not null)
+                throw _breakage;
             if (_file is null || _filled < size)
                 FillUpTo(size);
         }
@@ -105,10 +114,18 @@ internal sealed class SegmentPreparer(DataDirectory directory) : IThreadPoolWork
             int size = directory.Options.SegmentBytes;
             if (!_isWanted || (_file is not null && _filled >= size))
                 return false;
+            bool isCreated = false;
             try
             {
+                _file ??= Storage.Create(Name); // This also fails while the application uses all file handles.
+                isCreated = true;
                 FillUpTo(Math.Min(size, _filled + ChunkBytes));
                 Failure = null;
+            }
+            catch (StorageException error) when (isCreated && error.Fault != StorageFault.Full)
+            {
+                Volatile.Write(ref _breakage, error);
+                _isWanted = false;
             }
             catch (StorageException error)
             {

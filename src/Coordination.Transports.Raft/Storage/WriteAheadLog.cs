@@ -54,6 +54,9 @@ internal sealed class WriteAheadLog : IDisposable
     /// </summary>
     public StorageException? Shortage => _preparer.Failure;
 
+    /// <inheritdoc cref="SegmentPreparer.Breakage" />
+    public StorageException? Breakage => _preparer.Breakage;
+
     /// <summary>Opens the log of a member, and makes its content durable.</summary>
     public static WriteAheadLog Open(DataDirectory directory, out RecoveredLog recovered)
     {
@@ -157,6 +160,8 @@ internal sealed class WriteAheadLog : IDisposable
 
     private void ThrowIfBroken()
     {
+        if (Breakage is { } breakage)
+            throw breakage;
         if (_isBroken)
         {
             throw new StorageException(StorageFault.Failed,

@@ -185,6 +185,28 @@ public sealed class TcpPeersTests
         Assert.IsType<PeerMessage.Greeting>(await GreetAsync(first, atFirst, 2, atSecond));
     }
 
+    [Fact]
+    public async Task With_fixed_peers_only_their_addresses_are_dialled()
+    {
+        var atFirst = new Messages();
+        var atSecond = new Messages();
+        // Taken and never listened on, so it refuses every connection.
+        using var named = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        named.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        await using TcpPeers first = Start(1, atFirst, other: $"{named.LocalEndPoint}", isFixed: true);
+        await using TcpPeers second = Start(2, atSecond);
+        first.Connect(new Membership([MemberAt(1, _members[0].Address), MemberAt(2, _members[1].Address)]));
+        await GreetAsync(second, atSecond, 1, atFirst);
+
+        for (int attempt = 0; attempt < 4; attempt++)
+        {
+            first.Send(2, new PeerMessage.Ping(1, 0, 1, true));
+            Task loss = atFirst.NextLossAsync();
+            Assert.Same(loss, await Task.WhenAny(atSecond.First, loss));
+            _time.Advance(TimeSpan.FromSeconds(1));
+        }
+    }
+
     /// <summary>Greets a replica until it has heard something, and returns that.</summary>
     private async Task<PeerMessage> GreetAsync(TcpPeers from, Messages lost, byte to, Messages heard)
     {
@@ -206,13 +228,15 @@ public sealed class TcpPeersTests
         string? other = null,
         Func<byte, string?>? find = null,
         ILogger? log = null,
-        Guid cluster = default)
+        Guid cluster = default,
+        bool isFixed = false)
     {
         var options = new RaftReplicaOptions
         {
             Replica = id,
             Peers = other is null ? _members : [_members[0], new RaftPeer(2, other)],
             FindAddress = find,
+            FixedPeers = isFixed,
             TimeProvider = _time,
         };
         var peers = new TcpPeers(options, log ?? NullLogger.Instance);

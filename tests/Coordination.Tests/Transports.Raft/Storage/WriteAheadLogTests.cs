@@ -202,6 +202,20 @@ public sealed class WriteAheadLogTests
         Assert.Equal(2, Reopen(_ => { }).Last.Index);
     }
 
+    [Fact]
+    public void After_a_failed_sync_of_the_next_segment_nothing_more_is_written()
+    {
+        var work = new LaterWork();
+        using DataDirectory directory = OpenMember(_disk, _options with { Background = work });
+        using WriteAheadLog log = WriteAheadLog.Open(directory, out _);
+        _disk.Plan = (_disk.Steps + 3, DiskFault.Error);
+        work.Run();
+
+        StorageException error = Assert.Throws<StorageException>(() => log.Append(Write(Entries(1, 1))));
+
+        Assert.Equal("disk:log/next failed.", error.Message);
+    }
+
     /// <summary>The disk was full, and the log before the snapshot is what fills it.</summary>
     [Fact]
     public void After_a_snapshot_the_next_segment_is_prepared_again()

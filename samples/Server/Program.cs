@@ -1,8 +1,6 @@
 // A small server program: an ensemble in this process, with a port for every client that speaks ZooKeeper's protocol.
 // With a directory it stores every answered write. Without one, the data ends with the process.
 using System.Net.Sockets;
-using System.Runtime.InteropServices;
-using System.Security.Cryptography;
 using Coordination.Samples.Server;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Tcp.Server;
@@ -24,19 +22,10 @@ if (args is ["--help"])
 }
 
 using ILoggerFactory logs = StandardErrorLogs.Create();
-ServerFlags flags;
-try
+ServerFlags flags = ServerFlags.Parse(args, out string? fault, logs.CreateLogger<PemCertificate>());
+if (fault is not null)
 {
-    flags = ServerFlags.Parse(args, out string? fault, logs.CreateLogger<PemCertificate>());
-    if (fault is not null)
-    {
-        Console.Error.WriteLine(fault);
-        return WrongFlag;
-    }
-}
-catch (Exception error) when (error is IOException or CryptographicException)
-{
-    Console.Error.WriteLine($"--tls-cert, --peer-tls-cert or another file of TLS: {error.Message}");
+    Console.Error.WriteLine(fault);
     return WrongFlag;
 }
 
@@ -45,17 +34,7 @@ flags.Server.LoggerFactory = logs;
 if (flags.TlsServer is { } tls)
     tls.LoggerFactory = logs;
 
-using var stopping = new ManualResetEventSlim();
-int status = 0;
-void Stop(PosixSignalContext signal)
-{
-    signal.Cancel = true;
-    stopping.Set();
-}
-
-using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
-using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
-
+using var stopping = new Stopping(logs.CreateLogger<Stopping>());
 try
 {
     ILogger log = logs.CreateLogger<StoredData>();
@@ -68,17 +47,13 @@ try
         flags.TlsServer is null ? null : CoordinationServer.Start(served.Ensemble, flags.TlsServer);
     await using AdminServer? admin =
         flags.MetricsPort is { } port ? AdminServer.Start(server, port) : null;
-    using CancellationTokenRegistration failed = served.Failed.Register(() =>
-    {
-        status = 1; // The log says why.
-        stopping.Set();
-    });
+    using CancellationTokenRegistration failed = served.Failed.Register(stopping.Fail);
     Console.WriteLine($"ready {server.EndPoint}");
-    QuickOpening.EndAndWait(stopping);
+    QuickOpening.EndAndWait(stopping.Asked);
 
     // Before its ports: another replica leads by then, and clients go on there.
     await served.DisposeAsync();
-    return status;
+    return stopping.Status;
 }
 catch (OptionsValidationException error)
 {
@@ -86,9 +61,9 @@ catch (OptionsValidationException error)
     Console.Error.WriteLine(error.Message);
     return WrongFlag;
 }
-catch (IOException error)
+catch (Exception error) when (error is IOException or UnauthorizedAccessException)
 {
-    // The directory is in use, is damaged, or belongs to another replica.
+    // The directory is in use, is damaged, or belongs to another replica; or its source cannot be read.
     Console.Error.WriteLine(error.Message);
     return 1;
 }

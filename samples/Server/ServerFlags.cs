@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using System.Security.Cryptography;
 using Coordination.Ensemble;
 using Coordination.Transports.InMemory;
 using Coordination.Transports.Raft;
@@ -86,14 +87,50 @@ internal sealed class ServerFlags
                 fault = $"{flag} is for replicas, which need --data.";
             else if (i + 1 == args.Length)
                 fault = FlagFault.NoValue(flag);
-            else if (!flags.TrySet(flag, args[++i]))
-                fault = FlagFault.Wrong(flag, args[i]);
-            else if (flags.FindFault() is { } range)
-                fault = $"{flag}: {range}";
+            else
+                fault = flags.Set(flag, args[++i]);
         }
 
-        fault ??= flags.Finish();
+        try
+        {
+            fault ??= flags.Finish();
+        }
+        catch (Exception error) when (IsOfFile(error) || error is CryptographicException or ArgumentException)
+        {
+            fault = $"--tls-cert, --peer-tls-cert or another file of TLS: {error.Message}";
+        }
+
         return flags;
+    }
+
+    private static bool IsOfFile(Exception error) => error is IOException or UnauthorizedAccessException;
+
+    /// <summary>Whether a file exists. Throws if it cannot be read.</summary>
+    private static bool CanRead(string path)
+    {
+        if (!File.Exists(path))
+            return false;
+
+        // An empty one may be a named pipe. Its writer would get an error if it were opened and closed here.
+        if (new FileInfo(path).Length > 0)
+            File.OpenHandle(path).Dispose();
+        return true;
+    }
+
+    /// <summary>Applies a flag with a value. Returns the fault; null if there is none.</summary>
+    private string? Set(string flag, string value)
+    {
+        try
+        {
+            if (!TrySet(flag, value))
+                return FlagFault.Wrong(flag, value);
+        }
+        catch (Exception error) when (IsOfFile(error))
+        {
+            return $"{flag}: {error.Message}";
+        }
+
+        return FindFault() is { } range ? $"{flag}: {range}" : null;
     }
 
     private bool TrySwitch(string flag)
@@ -118,22 +155,22 @@ internal sealed class ServerFlags
 
     private bool TrySet(string flag, string value) => flag switch
     {
-        DataFlag => Durable is { } own && value.Length > 0 && Is(own.Directory = value),
+        DataFlag => Durable is { } own && !string.IsNullOrWhiteSpace(value) && Is(own.Directory = value),
         "--peers" => Durable is { } own && TryName(own, value),
         "--peer-secret-file" => Durable is { } own && File.Exists(value)
             && Is(own.PeerSecret = File.ReadAllText(value).Trim()),
-        "--peer-tls-cert" => Is(_peerCertificate = value),
-        "--peer-tls-key" => Is(_peerKey = value),
-        "--peer-tls-ca" => Is(_peerAuthorities = value),
+        "--peer-tls-cert" => CanRead(value) && Is(_peerCertificate = value),
+        "--peer-tls-key" => CanRead(value) && Is(_peerKey = value),
+        "--peer-tls-ca" => CanRead(value) && Is(_peerAuthorities = value),
         "--backup" => value.Length > 0 && Is(Stored.Backup = value),
-        "--restore" => File.Exists(value) && Is(Stored.Restored = value),
+        "--restore" => CanRead(value) && Is(Stored.Restored = value),
         "--import" => Directory.Exists(value) && Is(Stored.Imported = value),
         "--import-log" => Directory.Exists(value) && Is(Stored.ImportedLog = value),
         "--address" => IPAddress.TryParse(value, out IPAddress? address) && Is(_address = address),
         "--four-letter-words" => TryAllow(value.Split(',')),
-        "--tls-cert" => Is(_certificate = value),
-        "--tls-key" => Is(_key = value),
-        "--tls-ca" => Is(_authorities = value),
+        "--tls-cert" => CanRead(value) && Is(_certificate = value),
+        "--tls-key" => CanRead(value) && Is(_key = value),
+        "--tls-ca" => CanRead(value) && Is(_authorities = value),
         "--tls-client-auth" => value is "none" or "want" or "need"
             && Enum.TryParse(value, ignoreCase: true, out _clientCertificates),
         "--sasl-user" => TryAddUser(value),
@@ -213,6 +250,7 @@ internal sealed class ServerFlags
             if (_tickMs is { } heartbeat)
                 replica.Tick = TimeSpan.FromMilliseconds(heartbeat);
             tickMs = UsualTickMs;
+            replica.FixedPeers = !replica.AllowReconfiguration;
             if (!TrySecure(replica))
                 return "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of use only together.";
         }

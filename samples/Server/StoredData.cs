@@ -7,6 +7,8 @@ namespace Coordination.Samples.Server;
 /// <summary>The first content of an empty directory, and the file for backups of the running server.</summary>
 internal sealed class StoredData
 {
+    private readonly Lock _saving = new();
+
     /// <summary>The backup to restore; null for none.</summary>
     public string? Restored { get; set; }
 
@@ -42,29 +44,18 @@ internal sealed class StoredData
             try
             {
                 Zxid zxid;
-                using (FileStream file = Create(path + ".tmp"))
-                {
-                    zxid = replica.BackupAsync(file).AsTask().GetAwaiter().GetResult();
-                    file.Flush(flushToDisk: true);
-                }
-
-                File.Move(path + ".tmp", path, overwrite: true);
+                lock (_saving) // Each signal has a thread of its own.
+                    zxid = ReplacedFile.Write(path, file => Save(replica, file));
                 logger.LogInformation("Saved all up to {Zxid} to {Path}.", zxid, path);
             }
             catch (Exception error) when (IsOrdinary(error))
             {
-                logger.LogError(error, "No backup was written to {Path}.", path);
+                logger.LogError(error, "The backup to {Path} has failed.", path);
             }
         });
 
-    // Only the owner may read the file: it has all data, and the passwords of sessions.
-    private static FileStream Create(string path)
-    {
-        var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        return new FileStream(path, options);
-    }
+    private static Zxid Save(RaftReplica replica, Stream file) =>
+        replica.BackupAsync(file).AsTask().GetAwaiter().GetResult();
 
     // The disk is full, or the replica has failed. The server goes on, or reports its own failure.
     private static bool IsOrdinary(Exception error) =>

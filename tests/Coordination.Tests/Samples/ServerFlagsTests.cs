@@ -57,6 +57,49 @@ public sealed class ServerFlagsTests
     }
 
     [Fact]
+    public void Peers_are_binding_unless_members_may_be_changed()
+    {
+        string[] replica = ["--data", "d", "--id", "1", "--peers", "1=127.0.0.1:7101"];
+
+        Assert.True(Assert.IsType<RaftReplicaOptions>(Parse(replica).Ensemble).FixedPeers);
+        Assert.False(Assert.IsType<RaftReplicaOptions>(Parse([.. replica, "--reconfig"]).Ensemble).FixedPeers);
+    }
+
+    [Theory]
+    [InlineData("--peer-secret-file")]
+    [InlineData("--restore")]
+    [InlineData("--peer-tls-cert")]
+    [InlineData("--peer-tls-key")]
+    [InlineData("--peer-tls-ca")]
+    [InlineData("--tls-cert")]
+    [InlineData("--tls-key")]
+    [InlineData("--tls-ca")]
+    public void A_file_that_cannot_be_read_is_a_wrong_flag(string flag)
+    {
+        DirectoryInfo folder = WriteCertificate(out string certificate, out string key);
+        string locked = Path.Combine(folder.FullName, "locked");
+        string[] others =
+        [
+            "--data", "d", "--id", "1", "--peers", "1=127.0.0.1:7101", "--peer-tls-cert", certificate,
+            "--peer-tls-key", key, "--peer-tls-ca", certificate, "--tls-port", "0", "--tls-cert", certificate,
+            "--tls-key", key,
+        ];
+
+        // Permissions would not keep root from reading a file, but a lock does.
+        File.Copy(certificate, locked);
+        using (File.Open(locked, FileMode.Open, FileAccess.Write, FileShare.None))
+        {
+            foreach (string path in (string[])[locked, folder.FullName, ""])
+            {
+                ServerFlags.Parse([.. others, flag, path], out string? fault);
+                Assert.Contains(flag, fault, StringComparison.Ordinal);
+            }
+        }
+
+        folder.Delete(recursive: true);
+    }
+
+    [Fact]
     public void Words_are_a_list_or_all()
     {
         Assert.Equal(["wchs", "dump"], Parse("--four-letter-words", "wchs,dump").Server.FourLetterWords);
@@ -151,6 +194,7 @@ public sealed class ServerFlagsTests
 
     [Theory]
     [InlineData("--data", "")]
+    [InlineData("--data", " ")]
     [InlineData("--id", "1")]
     [InlineData("--peers", "1=127.0.0.1:1")]
     [InlineData("--peer-secret-file", "x")]

@@ -7,11 +7,16 @@ internal sealed class ClusterFaults(ReplicaCluster cluster, ClusterWork work, Ra
     private const string OneWay = "cut one way";
     private const string Deserted = "cut from its clients";
     private const string Filled = "full file system";
+    private const string Blackout = "power cut for all";
+    private const string FailingSync = "failing sync";
 
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The faults that the kernel makes real, if the cluster runs in network namespaces.</summary>
     public static string[] OfKernel => [Isolated, OneWay, Deserted, Filled];
+
+    /// <summary>The faults that show whether answered writes were synced, if the cluster has faulty disks.</summary>
+    public static string[] OfDisk => [Blackout, FailingSync];
 
     /// <summary>All that can be done to a replica.</summary>
     public IEnumerable<(string Name, Func<int, Task> Deed)> For(int victim)
@@ -37,9 +42,9 @@ internal sealed class ClusterFaults(ReplicaCluster cluster, ClusterWork work, Ra
         if (!cluster.Replicas[victim].Disk.IsFaulty)
             yield break;
         yield return ("power cut", CutPowerAsync);
-        yield return ("power cut for all", _ => CutAllPowerAsync());
+        yield return (Blackout, _ => CutAllPowerAsync());
         yield return ("full disk", replica => FailDiskAsync(replica, cluster.Replicas[replica].Disk.SetFull));
-        yield return ("failing sync", replica => FailDiskAsync(replica, cluster.Replicas[replica].Disk.SetFailing));
+        yield return (FailingSync, replica => FailDiskAsync(replica, cluster.Replicas[replica].Disk.SetFailing));
     }
 
     /// <summary>Waits for a drawn time.</summary>

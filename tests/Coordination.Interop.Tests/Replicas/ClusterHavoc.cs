@@ -20,7 +20,9 @@ internal sealed class ClusterHavoc
     public ClusterHavoc(ReplicaCluster cluster, int seed)
     {
         (_cluster, _random) = (cluster, new Random(seed));
-        _due = new Queue<string>(cluster.Network.LosesPackets ? ClusterFaults.OfKernel : []);
+        string[] ofKernel = cluster.Network.LosesPackets ? ClusterFaults.OfKernel : [];
+        string[] ofDisk = cluster.Replicas.Any(replica => replica.Disk.IsFaulty) ? ClusterFaults.OfDisk : [];
+        _due = new Queue<string>([.. ofKernel, .. ofDisk]);
     }
 
     /// <summary>The faults that the cluster has survived.</summary>

@@ -85,11 +85,27 @@ internal sealed class FaultyDisk
     /// <summary>Gives back the room that <see cref="Fill"/> has taken.</summary>
     public void MakeRoom() => File.Delete(_filler);
 
+    /// <summary>Whether a file has reached a length, and no file of this length has unsynced writes.</summary>
+    public bool IsSynced(FileInfo file, long length)
+    {
+        file.Refresh();
+        return file is { Exists: true } && file.Length == length
+            && !_kept.GetFiles("*.file").Any(kept => kept.Exists && kept.Length == length);
+    }
+
     /// <summary>From now on there is no room for anything, or there is some again.</summary>
     public void SetFull(bool isFull) => Set("full", isFull);
 
     /// <summary>From now on every sync fails, or none does.</summary>
     public void SetFailing(bool isFailing) => Set("failing", isFailing);
+
+    /// <summary>From now on no sync returns. The task ends when one has begun.</summary>
+    public Task HangAsync()
+    {
+        Set("hanging", isThere: true);
+        return Pace.WaitUntilAsync(
+            () => Task.FromResult(File.Exists(Path.Combine(_kept.FullName, "hung"))), "Nothing is synced.");
+    }
 
     /// <summary>
     /// The power is gone, and the process with it: of each file a drawn number of the writes that no sync has covered

@@ -24,7 +24,7 @@ internal sealed class ProxyNetwork : IReplicaNetwork, IAsyncDisposable
         }
     }
 
-    // A replica goes round a connection that is refused: it dials the member's own address.
+    // The kernel still acknowledges what a proxy holds back, and clients do not pass a proxy.
     public bool LosesPackets => false;
 
     public IPEndPoint ClientPortOf(int replica) => new(IPAddress.Loopback, _clientPorts[replica]);

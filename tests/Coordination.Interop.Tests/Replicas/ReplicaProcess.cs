@@ -16,6 +16,7 @@ internal sealed class ReplicaProcess(int place, IReplicaNetwork network, FaultyD
     : IAsyncDisposable
 {
     private const int LinesKept = 1_000;
+    private const string LastLine = "(the process has ended)";
 
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
@@ -34,7 +35,8 @@ internal sealed class ReplicaProcess(int place, IReplicaNetwork network, FaultyD
     /// <summary>Whether it has ended by itself since it was started.</summary>
     public bool HasExited => _process is { HasExited: true };
 
-    public void Start(string peers)
+    /// <summary>Starts it with these members, and perhaps with further flags.</summary>
+    public void Start(string peers, params string[] flags)
     {
         // Without diagnostics, a process that is killed leaves no files in the temporary directory.
         string[] words = [.. network.EntranceOf(place), "env", "DOTNET_EnableDiagnostics=0", .. disk.Variables];
@@ -42,10 +44,10 @@ internal sealed class ReplicaProcess(int place, IReplicaNetwork network, FaultyD
         [
             "--id", $"{place + 1}", "--peers", peers, "--peer-secret-file", secret, "--data", disk.Data.FullName,
             "--address", $"{_clients.Address}", "--client-port", $"{_clients.Port}",
-            "--max-connections-per-address", "0",
+            "--max-connections-per-address", "0", .. flags,
         ]);
         _process.StandardInput.Close();
-        _process.ErrorDataReceived += (_, line) => _errors.Add(line.Data ?? "(the process has ended)");
+        _process.ErrorDataReceived += (_, line) => _errors.Add(line.Data ?? LastLine);
         _process.BeginErrorReadLine();
         _process.BeginOutputReadLine();
     }
@@ -76,6 +78,18 @@ internal sealed class ReplicaProcess(int place, IReplicaNetwork network, FaultyD
         using var late = new CancellationTokenSource(Pace.Patience, TimeProvider.System);
         await process.WaitForExitAsync(late.Token);
         return process.ExitCode;
+    }
+
+    /// <summary>Asks it for a backup.</summary>
+    public Task HangUpAsync() => SignalAsync("HUP");
+
+    /// <summary>Waits until it has logged a text in its first run.</summary>
+    public async Task WaitForLineAsync(string text)
+    {
+        await Pace.WaitUntilAsync(() => Task.FromResult(Has(text) || Has(LastLine)), $"It has not logged '{text}'.");
+        Assert.Contains(text, Errors, StringComparison.Ordinal);
+
+        bool Has(string part) => Errors.Contains(part, StringComparison.Ordinal);
     }
 
     public Task FreezeAsync() => SignalAsync("STOP");

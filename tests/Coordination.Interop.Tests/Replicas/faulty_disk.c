@@ -1,7 +1,8 @@
 /*
  * Stands between a process and its disk (LD_PRELOAD). Of every write below FAULTY_DISK_ROOT that no sync has covered
  * yet it keeps what stood there before, below FAULTY_DISK_KEPT: a test that kills the process can undo such writes, as
- * the loss of power does. While the file "full" is there, writes find no room; while "failing" is there, syncs fail.
+ * the loss of power does. While the file "full" is there, writes find no room; while "failing" is there, syncs fail;
+ * while "hanging" is there, they wait, and the first one creates "hung".
  *
  * A file is kept as INODE.file, a second name of it, and INODE.undo: for each write its offset, its length, the length
  * of the file before it and the number of bytes that follow, as 64-bit numbers, and the bytes that it replaced.
@@ -64,7 +65,7 @@ static void keep(int file, const struct stat *state, size_t count, off_t offset)
     size_t replaced = (off_t)count < there ? count : (size_t)there;
     char *bytes = malloc(replaced + 1);
     uint64_t head[4] = { offset, count, state->st_size, replaced };
-    if (pread(file, bytes, replaced, offset) != (ssize_t)replaced)
+    if (replaced > 0 && pread(file, bytes, replaced, offset) != (ssize_t)replaced) /* A backup is write-only. */
         abort();
     name_of(path, sizeof path, state, "undo");
     int undo = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
@@ -91,12 +92,23 @@ static ssize_t write_at(int file, const void *bytes, size_t count, off_t offset,
     return written;
 }
 
+static void hang(void)
+{
+    char path[4096];
+    snprintf(path, sizeof path, "%s/hung", getenv("FAULTY_DISK_KEPT"));
+    close(open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
+    while (is_there("hanging"))
+        usleep(10000);
+}
+
 static int sync_by(int file, const char *name)
 {
     int (*next)(int) = real(name);
     struct stat state;
     if (!is_watched(file, &state))
         return next(file);
+    if (is_there("hanging"))
+        hang();
     if (is_there("failing")) {
         errno = EIO;
         return -1;

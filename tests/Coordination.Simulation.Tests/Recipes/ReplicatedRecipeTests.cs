@@ -21,4 +21,14 @@ public sealed class ReplicatedRecipeTests
     [Fact]
     public Task Clients_above_replicas_keep_every_promise() => Sweep.RunAsync(
         "Clients above replicas", IsThorough ? 30 : 3, World.RunAboveClusterAsync, World.Options);
+
+    [Fact]
+    public Task Clients_above_replicas_keep_every_promise_with_the_seeds_of_this_commit()
+    {
+        TestScale.SkipIfQuick();
+
+        // Without a commit's seed, these must not repeat the fixed ones.
+        ulong first = FreshSeeds.OfCommit + 1_000_000;
+        return Sweep.RunAsync("Clients above replicas, fresh", 10, World.RunAboveClusterAsync, World.Options, first);
+    }
 }

@@ -1,0 +1,83 @@
+using Coordination.Interop.Tests.Tcp;
+using Coordination.Transports.Tcp.Client;
+
+namespace Coordination.Interop.Tests.Replicas;
+
+/// <summary>One <c>samples/Server</c> on a disk whose syncs fail or hang.</summary>
+public sealed class ServerDiskTests : IDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("coordination-disk-");
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    [Fact]
+    public Task A_failed_sync_is_not_acknowledged_and_ends_the_server_with_status_1() =>
+        RunAsync(async (server, client) =>
+    {
+        server.Disk.SetFailing(true);
+        Task writing = client.CreateAsync("/unsynced").AsTask();
+
+        Assert.Equal(1, await server.WaitForExitAsync());
+        await server.WaitForLineAsync("could not be synced: Input/output error.");
+        await client.DisposeAsync();
+        await Assert.ThrowsAnyAsync<CoordinationException>(() => writing);
+    });
+
+    [Fact]
+    public Task A_backup_whose_sync_fails_does_not_replace_the_last() => RunAsync(async (server, client) =>
+    {
+        await server.HangUpAsync();
+        await server.WaitForLineAsync("Saved all");
+        byte[] last = await File.ReadAllBytesAsync(BackupOn(server.Disk));
+        await client.CreateAsync("/later");
+
+        server.Disk.SetFailing(true);
+        await server.HangUpAsync();
+
+        await server.WaitForLineAsync("The backup to ");
+        Assert.Equal(last, await File.ReadAllBytesAsync(BackupOn(server.Disk)));
+        Assert.False(File.Exists(BackupOn(server.Disk) + ".tmp"));
+    });
+
+    [Fact]
+    public Task SIGTERM_ends_a_server_whose_disk_hangs() => RunAsync(async (server, client) =>
+    {
+        Task hanging = server.Disk.HangAsync();
+        Task writing = client.CreateAsync("/unsynced").AsTask();
+        await hanging;
+
+        Assert.Equal(0, await server.EndAsync());
+        await server.WaitForLineAsync("has not stopped within");
+        await client.DisposeAsync();
+        await Assert.ThrowsAnyAsync<CoordinationException>(() => writing);
+    });
+
+    private static string BackupOn(FaultyDisk disk) => Path.Combine(disk.Data.FullName, "backup");
+
+    private async Task RunAsync(Func<ReplicaProcess, CoordinationClient, Task> test)
+    {
+        TestScale.SkipIfQuick();
+        FaultyDisk disk = (await FaultyDisk.CreateAsync(_folder, 1))[0];
+        Counterpart.Require(disk.IsFaulty ? null : "there is no compiler (apt-get install gcc libc6-dev).");
+        await using var network = new ProxyNetwork();
+        await using var cluster = new ReplicaCluster(_folder, network, [disk]);
+        ReplicaProcess server = cluster.Replicas[0];
+        try
+        {
+            server.Start($"1={network.AddressOf(0)}", "--backup", BackupOn(disk));
+            await cluster.WaitUntilServingAsync();
+            await using CoordinationClient client =
+                await CoordinationClient.ConnectAsync(new TcpTransport(ConnectionString.Parse(server.ConnectString)));
+
+            // A sync of the next file of the log must not be the one that fails.
+            var next = new FileInfo(Path.Combine(disk.Data.FullName, "log", "next"));
+            await Pace.WaitUntilAsync(() => Task.FromResult(disk.IsSynced(next, 16 << 20)), "The log is not prepared.");
+            await test(server, client);
+        }
+        catch
+        {
+            TestLog.Print(cluster.Errors);
+            throw;
+        }
+    }
+}

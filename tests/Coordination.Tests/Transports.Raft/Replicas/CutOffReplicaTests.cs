@@ -2,6 +2,7 @@ using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Testing.Contracts;
 using Coordination.Transports;
+using Coordination.Transports.Raft.Peers;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -65,6 +66,30 @@ public sealed class CutOffReplicaTests
         await world.PassAsync(1);
 
         Assert.Equal((CloseReason.Disconnected, CloseReason.Disconnected), (sink.Closed, idle.Closed));
+        await world.StopAllAsync();
+    });
+
+    /// <summary>It serves again, and opens a session before its leader has heard that it does.</summary>
+    [Fact]
+    public Task Its_earlier_silence_does_not_end_a_new_session() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte leader = world.Leader;
+        byte served = (byte)(leader % 3 + 1);
+        world.Network.Loses = (to, message) => to == leader && message is PeerMessage.Ping { Serves: true };
+        await using CoordinationClient witness = await world.ConnectAsync("witness", leader);
+        await world.PassAsync(50_000);
+        await using BareConnection refused = await ConnectAsync(simulation, world.TransportOf(served));
+        await world.PassAsync(200);
+
+        await using BareConnection client = await ConnectAsync(simulation, world.TransportOf(served));
+        await client.SendAsync(new CreateRequest("/mine", default, Acl.Open, CreateMode.Ephemeral));
+        await world.PassAsync(2_000);
+
+        Assert.NotNull(refused.Closed);
+        Assert.NotNull(await witness.ExistsAsync("/mine"));
+        await witness.DisposeAsync();
         await world.StopAllAsync();
     });
 

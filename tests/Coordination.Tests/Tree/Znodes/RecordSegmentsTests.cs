@@ -173,7 +173,8 @@ public sealed class RecordSegmentsTests
         _tree.Read(new GetDataRequest("/a"), out GetDataResponse? answer);
 
         int recordBytes = ZnodeHeader.Bytes + 1 + length;
-        Assert.InRange(ArrayOf(answer!.Data).Length, length, recordBytes); // Not null: the znode is there.
+        // An array of its own has one more byte, which marks the data as shared.
+        Assert.InRange(ArrayOf(answer!.Data).Length, length, recordBytes + 1); // Not null: the znode is there.
         Assert.Equal(recordBytes <= RecordSegments.LongestRecord ? RecordSegments.SmallestSegment : 0, AllocatedBytes);
     }
 

@@ -87,7 +87,7 @@ internal static class ActorThread
     }
 
     /// <summary>
-    /// Begins to gather the actors that this thread wakes, until it calls <see cref="EndGathering"/>. They then run on
+    /// Begins to gather the actors that this thread wakes, until it calls <see cref="EndGathering()"/>. They then run on
     /// another thread. Returns false if the thread gathers already, or runs an actor.
     /// </summary>
     public static bool TryGather()
@@ -103,6 +103,22 @@ internal static class ActorThread
     {
         HandOn();
         _woken = null;
+    }
+
+    /// <summary>
+    /// Ends gathering. If it has woken only this actor, which must never wait, and that is quick, it runs on this
+    /// thread. The actors that it wakes start on another one.
+    /// </summary>
+    public static void EndGathering(IActor? quick)
+    {
+        if (_woken is [var only] woken && only == quick)
+        {
+            woken.Clear();
+            if (!TryFinishQuickly(only))
+                woken.Insert(0, only);
+        }
+
+        EndGathering();
     }
 
     /// <summary>

@@ -71,7 +71,8 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
 
     public void HandOn() => ActorThread.HandOn();
 
-    public void EndGathering() => ActorThread.EndGathering();
+    // The core only computes. While the disk works, its writer is awake already, so no thread has to be woken.
+    public void EndGathering() => ActorThread.EndGathering(quick: Core);
 
     /// <summary>Notes that commands are over, whatever their outcome. Only the applier calls this.</summary>
     public void Leave(int commands, long bytes)

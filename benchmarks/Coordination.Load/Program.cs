@@ -30,7 +30,8 @@ if (args is [])
 if (args is ["bare", var port, var threads, var dataLength, .. var durable])
 {
     // Started by this program itself.
-    BareServer.Run(Number(port), Number(threads), Number(dataLength), durable.FirstOrDefault(), durable is [_, "apart"]);
+    bool syncsApart = durable is [_, "apart"];
+    BareServer.Run(Number(port), Number(threads), Number(dataLength), durable.FirstOrDefault(), syncsApart);
     return 0;
 }
 

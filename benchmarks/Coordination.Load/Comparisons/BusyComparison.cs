@@ -7,7 +7,8 @@ namespace Coordination.Load.Comparisons;
 
 /// <summary>
 /// Measures the p99 of our server at 80 % of its own full load. The requests are due in bursts as long as those of the
-/// full load. A bare server gets 80 % of its own full load too, so its p99 shows what this machine allows.
+/// full load. A bare server gets the same rate, so its p99 is what the machine and the generator add. It also gets
+/// 80 % of its own full load, which shows whether any server can meet the bar here.
 /// </summary>
 /// <param name="name">The comparison's name.</param>
 /// <param name="operation">The operation of the load.</param>
@@ -27,20 +28,27 @@ internal sealed class BusyComparison(string name, LoadOperation operation, doubl
         await RunOnceAsync(context, $"{name}, warm-up", ours, full with { Measured = context.FirstWarmUp });
 
         var board = new Scoreboard(name, ours.Name, best: bare.Name);
+        var ofBare = new Scoreboard($"{name}, at its own rate", bare.Name);
         for (int round = 0; round < context.Rounds; round++)
         {
-            foreach (LoadServer server in (LoadServer[])[ours, bare])
-            {
-                // The speed of a shared machine changes, so each turn measures the full load anew.
-                LoadResult most = await RunOnceAsync(context, $"{name}, full", server, full);
-                int rate = Math.Max(1, (int)(ShareOfFull * most.Throughput));
-                LoadPlan busy = full with { Rate = rate, Burst = full.Depth };
-                Figures.Add(board, server.Name, await RunOnceAsync(context, name, server, busy));
-            }
+            // The speed of a shared machine changes, so each round measures the full loads anew.
+            LoadPlan busy = await FindBusyAsync(context, ours, full);
+            Figures.Add(board, ours.Name, await RunOnceAsync(context, name, ours, busy));
+            Figures.Add(board, bare.Name, await RunOnceAsync(context, name, bare, busy));
+            busy = await FindBusyAsync(context, bare, full);
+            Figures.Add(ofBare, bare.Name, await RunOnceAsync(context, name, bare, busy));
         }
 
+        var bar = new Bar(Figures.P99Us, mostUs, IsMost: true) { IsAbsolute = true };
         board.ShowShare(Figures.P99Us, bare.Name, context.Report);
-        return board.Judge(new Bar(Figures.P99Us, mostUs, IsMost: true) { IsAbsolute = true }, context.Report);
+        ofBare.Judge(bar, context.Report);
+        return board.Judge(bar, context.Report);
+    }
+
+    private async Task<LoadPlan> FindBusyAsync(ComparisonContext context, LoadServer server, LoadPlan full)
+    {
+        LoadResult most = await RunOnceAsync(context, $"{name}, full", server, full);
+        return full with { Rate = Math.Max(1, (int)(ShareOfFull * most.Throughput)), Burst = full.Depth };
     }
 
     private static async Task<LoadResult> RunOnceAsync(

@@ -17,8 +17,8 @@ namespace Coordination.Load.Disks;
 /// </para>
 /// <para>
 /// The <em>bare servers</em> have the same clients as ours, so they pay for round trips and share the cores with the
-/// generator. One receives and syncs in turn, and the other does both at once. Their shares of the disk alone, each at
-/// its own batch, show what this machine allows.
+/// generator. One receives and syncs in turn, and the other does both at once. Each is compared with the disk alone at
+/// its own batch, and our server is compared with each.
 /// </para>
 /// </summary>
 /// <param name="name">The comparison's name.</param>
@@ -52,21 +52,31 @@ internal sealed class DiskLimitComparison(string name, double share) : IComparis
             string scenario = $"{name} {load.Connections}×{load.Depth}";
             LoadPlan plan = load with { WarmUp = context.WarmUp, Measured = context.Measured };
             Scoreboard[] boards = [.. all.Select(one => new Scoreboard(scenario, one.Server.Name))];
+            var together = new Scoreboard(scenario, ours.Name);
             for (int turn = 0; turn < context.Rounds * all.Length; turn++)
-                await RunTurnAsync(context, scenario, all[turn % all.Length], disk, plan, boards[turn % all.Length]);
+            {
+                int i = turn % all.Length;
+                LoadResult result = await RunTurnAsync(context, scenario, all[i], disk, plan, boards[i]);
+                Figures.Add(together, all[i].Server.Name, result);
+            }
+
             isMet &= boards[0].Judge(new Bar(Figures.Throughput, share), context.Report);
-            foreach (Scoreboard board in boards[1..])
-                board.ShowShare(Figures.Throughput, Disk, context.Report);
+            for (int i = 1; i < all.Length; i++)
+            {
+                boards[i].ShowShare(Figures.Throughput, Disk, context.Report);
+                together.ShowShare(Figures.Throughput, all[i].Server.Name, context.Report);
+            }
         }
 
         return isMet;
     }
 
-    private static async Task RunTurnAsync(
+    private static async Task<LoadResult> RunTurnAsync(
         ComparisonContext context, string scenario, Contestant one, BareLog disk, LoadPlan plan, Scoreboard board)
     {
         Task<LogActivity> watching = LogActivity.MeasureAsync(one.Server, plan);
-        Figures.Add(board, one.Server.Name, await RunOnceAsync(context, scenario, one.Server, plan));
+        LoadResult result = await RunOnceAsync(context, scenario, one.Server, plan);
+        Figures.Add(board, one.Server.Name, result);
         LogActivity log = await watching;
 
         TimeSpan alone = CommitTime(disk, (int)(log.MeanBatch * one.RecordBytes), plan.Measured / 2);
@@ -76,6 +86,7 @@ internal sealed class DiskLimitComparison(string name, double share) : IComparis
             $"  a batch has {log.MeanBatch:0.0} records of {one.RecordBytes} bytes; its write and sync take "
             + $"{alone.TotalMicroseconds:0} µs alone, and {syncUs:0} µs in the server, whose log is busy "
             + $"{100 * log.Syncing / log.Passed:0} % of the time");
+        return result;
     }
 
     private static async Task<LoadResult> RunOnceAsync(

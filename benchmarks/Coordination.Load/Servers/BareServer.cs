@@ -9,8 +9,8 @@ namespace Coordination.Load.Servers;
 /// <summary>
 /// The least server that speaks ZooKeeper's protocol. Each thread accepts connections, and answers all requests of a
 /// receive with one send. The answers are made in advance. The server stores nothing and checks nothing. So its
-/// throughput is the limit that the sockets of this machine set for any server. With a folder, it writes the requests
-/// of all connections that one wait has found ready to a <see cref="BareLog"/>, and answers after the one sync.
+/// throughput is the limit that the sockets of this machine set for any server. With a folder, it answers writes when
+/// they are durable: see <see cref="BareCommits"/>.
 /// </summary>
 internal sealed class BareServer
 {

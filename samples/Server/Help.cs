@@ -15,7 +15,7 @@ internal static class Help
           --peer-tls-cert PEM, --peer-tls-key PEM, --peer-tls-ca PEM
                                              replicas speak TLS and prove themselves by certificates  (none)
           --reconfig                         a super user may add and remove replicas by ZooKeeper's reconfig;
-                                             without it, --peers must have the cluster's ids, and only it is dialled
+                                             without it, the ids and addresses in --peers are binding
           --backup FILE                      where all is saved to on SIGHUP, while the server runs    (none)
           --restore FILE                     fills an empty --data from a backup; on each replica the same
           --import DIR                       fills an empty --data from a ZooKeeper's dataDir, which must not run

@@ -111,7 +111,7 @@ internal sealed class ServerFlags
         if (!File.Exists(path))
             return false;
 
-        // An empty one may be a named pipe. Its writer would get an error if it were opened and closed here.
+        // A file of length 0 may be a named pipe. Opening and closing it here would give its writer an error.
         if (new FileInfo(path).Length > 0)
             File.OpenHandle(path).Dispose();
         return true;

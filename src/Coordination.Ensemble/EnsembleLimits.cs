@@ -121,6 +121,9 @@ public sealed class EnsembleLimits
     /// </summary>
     public int LoggedChanges { get; set; } = Tree.Watches.ChangeLog.DefaultChanges;
 
-    /// <summary>The most bytes kept for the replay of persistent watches, from 0 to 1 TiB; 16 MiB by default.</summary>
+    /// <summary>
+    /// The most bytes kept for the replay of persistent watches, from 0 to 1 TiB; 16 MiB by default. More than 2 GiB
+    /// count as 2 GiB.
+    /// </summary>
     public long LoggedBytes { get; set; } = Tree.Watches.ChangeLog.DefaultBytes;
 }

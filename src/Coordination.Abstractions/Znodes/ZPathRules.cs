@@ -21,7 +21,7 @@ internal static class ZPathRules
     }
 
     // Whether it is certain that the names are valid: all characters are printable ASCII, and no slash comes before a
-    // dot or a slash. A server checks the path of each write. This takes a quarter of the time of the other method.
+    // dot or a slash. It checks eight characters at a time: one at a time took 3 % of a server's time for writes.
     private static bool IsPlain(ReadOnlySpan<char> path)
     {
         ReadOnlySpan<ushort> text = MemoryMarshal.Cast<char, ushort>(path);

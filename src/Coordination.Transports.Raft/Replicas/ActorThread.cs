@@ -87,8 +87,8 @@ internal static class ActorThread
     }
 
     /// <summary>
-    /// Begins to gather the actors that this thread wakes, until it calls <see cref="EndGathering()"/>. They then run on
-    /// another thread. Returns false if the thread gathers already, or runs an actor.
+    /// Begins to gather the actors that this thread wakes, until it calls <see cref="EndGathering()"/>. They then run
+    /// on another thread. Returns false if the thread gathers already, or runs an actor.
     /// </summary>
     public static bool TryGather()
     {
@@ -106,9 +106,10 @@ internal static class ActorThread
     }
 
     /// <summary>
-    /// Ends gathering. If it has woken only this actor, which must never wait, and that is quick, it runs on this
-    /// thread. The actors that it wakes start on another one.
+    /// Ends gathering. If only <paramref name="quick"/> was woken and its last runs were quick, it runs on this thread.
+    /// All other actors start on another thread.
     /// </summary>
+    /// <param name="quick">An actor that never waits for the disk or the network.</param>
     public static void EndGathering(IActor? quick)
     {
         if (_woken is [var only] woken && only == quick)

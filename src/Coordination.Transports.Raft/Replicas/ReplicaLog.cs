@@ -22,11 +22,11 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     private volatile bool _leads;
     private long _number = firstNumber;
 
-    // The commands that have come and that have left. Each number has one writer: the ensemble or the applier.
-    private long _come;
-    private long _comeBytes;
-    private long _left;
-    private long _leftBytes;
+    // The totals of all commands so far. The ensemble counts those that begin, and the applier those that end.
+    private long _begun;
+    private long _begunBytes;
+    private long _ended;
+    private long _endedBytes;
 
     /// <summary>The replica's number.</summary>
     public byte Replica => replica;
@@ -45,8 +45,8 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
 
     public bool OrdersAtOnce => false;
 
-    public bool IsBusy =>
-        _come - Volatile.Read(ref _left) >= MostCommands || _comeBytes - Volatile.Read(ref _leftBytes) >= MostBytes;
+    public bool IsBusy => _begun - Volatile.Read(ref _ended) >= MostCommands
+        || _begunBytes - Volatile.Read(ref _endedBytes) >= MostBytes;
 
     public bool TryOrder(in Command command, object? origin, out Zxid zxid, out long timeMs)
     {
@@ -54,7 +54,7 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
         Command timed = command with { TimeMs = time.GetUtcNow().ToUnixTimeMilliseconds() };
         ReadOnlyMemory<byte> payload =
             _payloads.Write(new EntryOrigin(replica, ++_number), timed, stays: _leads && !isAlone);
-        (_come, _comeBytes) = (_come + 1, _comeBytes + payload.Length);
+        (_begun, _begunBytes) = (_begun + 1, _begunBytes + payload.Length);
         Core?.Post(new CoreMessage(null, new Proposed(_number, origin, payload)));
         return false;
     }
@@ -71,13 +71,13 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
 
     public void HandOn() => ActorThread.HandOn();
 
-    // The core only computes. While the disk works, its writer is awake already, so no thread has to be woken.
+    // While the disk works, the log's writer is awake already. If the core runs here, no thread has to be woken.
     public void EndGathering() => ActorThread.EndGathering(quick: Core);
 
     /// <summary>Notes that commands are over, whatever their outcome. Only the applier calls this.</summary>
     public void Leave(int commands, long bytes)
     {
-        Volatile.Write(ref _left, _left + commands);
-        Volatile.Write(ref _leftBytes, _leftBytes + bytes);
+        Volatile.Write(ref _ended, _ended + commands);
+        Volatile.Write(ref _endedBytes, _endedBytes + bytes);
     }
 }

@@ -22,8 +22,8 @@ internal sealed class Snapshots(
     // slow that down. So it is taken at the next entry, unless the log is twice as long as it should be.
     private const int PatienceAtStart = 2;
 
-    // Under full load the next snapshot is due before the last one is written. That one keeps its pace until the log
-    // has grown by this multiple of the limit. Then it is finished at full speed, as the log must not grow further.
+    // Under full load the next snapshot is due while one is still being written. The writing keeps its pace until the
+    // log has grown by this multiple of the limit. Then it goes on at full speed, as the log must not grow further.
     private const int PatienceWhileTaking = 2;
 
     private readonly long _endOfStart = restored.LogEnd + 1;

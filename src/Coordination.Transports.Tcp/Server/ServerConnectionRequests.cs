@@ -110,7 +110,7 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
     public int Write(ReadOnlySpan<OutboundItem> items)
     {
         TimeProvider time = server.Options.TimeProvider;
-        var together = default(WrittenAnswers); // To requests that were received at the same time.
+        var together = default(WrittenAnswers); // The answers to requests that were received together.
         long receivedAt = 0;
         int taken = 0;
         do

@@ -15,7 +15,7 @@ internal static class Mixing
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong Fold(ulong x, ulong y)
     {
-        // On x64 the other method passes the lower half through memory, which doubles the time of each step.
+        // On x64, Math.BigMul passes the lower half through memory, and each step of a hash waits for that.
         if (Bmi2.X64.IsSupported)
             return Bmi2.X64.MultiplyNoFlags(x, y) ^ unchecked(x * y);
         ulong high = Math.BigMul(x, y, out ulong low);

@@ -35,14 +35,15 @@ public sealed class ChangeLog
     /// <summary>Creates an empty log.</summary>
     /// <param name="since">The current zxid of the tree. The log contains all later changes.</param>
     /// <param name="mostChanges">The largest number of changes; 0 for none.</param>
-    /// <param name="mostBytes">The largest size in bytes. A character of a path counts as two bytes.</param>
+    /// <param name="mostBytes">The largest size in bytes. A character of a path counts as two bytes. The log never has
+    /// more than 2 GiB.</param>
     public ChangeLog(Zxid since, int mostChanges = DefaultChanges, long mostBytes = DefaultBytes)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(mostChanges);
         ArgumentOutOfRangeException.ThrowIfNegative(mostBytes);
         CompleteAbove = since;
         _mostChanges = mostChanges;
-        _mostBytes = mostBytes;
+        _mostBytes = Math.Min(mostBytes, PathTexts.MostCharacters * (long)sizeof(char));
     }
 
     /// <summary>The number of changes in the log.</summary>
@@ -156,7 +157,7 @@ public sealed class ChangeLog
 
     private record struct Entry(Zxid Zxid, WatchEventType Type, uint PathAt, int PathLength)
     {
-        /// <summary>Whether the change is among the whole ones too.</summary>
+        /// <summary>Whether <see cref="_whole"/> has this change too.</summary>
         public bool IsWhole { get; set; }
     }
 }

@@ -9,6 +9,9 @@ namespace Coordination.Tree.Watches;
 /// </remarks>
 internal sealed class PathTexts
 {
+    /// <summary>The most characters of all paths: the greatest power of two that an array can have.</summary>
+    public const int MostCharacters = 1 << 30;
+
     private char[] _ring = new char[256]; // Its length is a power of two.
 
     // The positions of the oldest character and behind the newest. They may overflow.

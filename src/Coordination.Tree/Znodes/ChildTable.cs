@@ -9,8 +9,8 @@ namespace Coordination.Tree.Znodes;
 /// the next collection of all garbage nearer.</para>
 /// <para>Most large parents get their children in the order of their names, as a queue does. The place of a new child
 /// is then in memory that was not used for long, and a creation waited for it a fifth of its time. So the child with
-/// the greatest name stands apart. A greater name is new without a search, and the processor fetches its place until
-/// the next one comes.</para>
+/// the greatest name stands apart. A greater name needs no search. The processor fetches the place of a child in the
+/// background, and the child moves there when the next one comes.</para>
 /// </remarks>
 internal sealed class ChildTable
 {
@@ -25,7 +25,8 @@ internal sealed class ChildTable
     private ChildSlots _undivided; // Not used while there are parts.
     private ChildSlots[]? _parts;
 
-    // The entry of the child with the greatest name, which is in no part. It is 0 after that child was removed.
+    // The entry of the child with the greatest name, which is in no part. If that child is removed, the
+    // greatest name is unknown. The entry is then 0, and each new name needs a search, until the table is empty.
     private ulong _greatest;
 
     /// <param name="children">The number of children that fit before the table grows.</param>

@@ -6,8 +6,8 @@ using Coordination.Internal;
 namespace Coordination.Tree.Znodes;
 
 /// <summary>
-/// The state of a znode. A change puts a new record into its slot, so a snapshot keeps the old ones. What nobody else
-/// has may change in place: see <see cref="ZnodeStore.TryOverwrite"/> and <see cref="ZnodeExtension"/>.
+/// The state of a znode. A change puts a new record into its slot, so a snapshot keeps the old ones. A record that
+/// only the tree has may change in place: see <see cref="ZnodeStore.TryOverwrite"/> and <see cref="ZnodeExtension"/>.
 /// </summary>
 /// <remarks>
 /// <para>This value refers to a record: a <see cref="ZnodeHeader"/>, the name and the data, one after the other. Nearly

@@ -23,7 +23,7 @@ internal sealed class ZnodeStore
 
     private ZnodeJournal? _journal;
     private ulong _rootHash;
-    private long _capturedZxid = long.MinValue; // That of the newest image.
+    private long _capturedZxid = long.MinValue; // The zxid of the newest image.
 
     public ZnodeStore(AclTable acls)
     {

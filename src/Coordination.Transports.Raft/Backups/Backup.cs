@@ -15,7 +15,7 @@ internal static class Backup
         TreeImage image, Stream destination, CancellationToken cancellationToken)
     {
         var writer = new SnapshotWriter(image);
-        var chunk = new ArrayBufferWriter<byte>(SnapshotWriter.MaxChunkBytes);
+        var chunk = new ArrayBufferWriter<byte>();
         for (; writer.TryWriteChunk(chunk); chunk.ResetWrittenCount())
             await destination.WriteAsync(chunk.WrittenMemory, cancellationToken).ConfigureAwait(false);
         await destination.FlushAsync(cancellationToken).ConfigureAwait(false);

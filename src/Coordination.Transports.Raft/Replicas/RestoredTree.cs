@@ -88,7 +88,7 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
             var ahead = new Ahead<string?>(background, work);
             return () => ahead.Result;
         });
-        byte[] piece = new byte[PieceBytes];
+        byte[] piece = new byte[Math.Min(PieceBytes, file.Length)];
         long offset = length;
         for (int read; reader.Fault is null && (read = file.Read(offset, piece)) > 0; offset += read)
             reader.TryRead(piece.AsSpan(0, read));

@@ -43,7 +43,7 @@ internal sealed class SnapshotFileWriter(IStorage storage, string directory, str
     public bool TryWrite(TreeImage image, Func<bool>? isOver = null)
     {
         var writer = new SnapshotWriter(image);
-        var chunk = new ArrayBufferWriter<byte>(SnapshotWriter.MaxChunkBytes);
+        var chunk = new ArrayBufferWriter<byte>();
         for (; writer.TryWriteChunk(chunk); chunk.ResetWrittenCount())
         {
             if (isOver?.Invoke() == true)

@@ -51,7 +51,7 @@ internal sealed class ChunkAssembler
         }
 
         if (_chunk.Length < length)
-            _chunk = new byte[SnapshotFormat.PayloadBytes];
+            _chunk = new byte[length];
         int part = Math.Min(input.Length - used, length - _chunkBytes);
         input.Slice(used, part).CopyTo(_chunk.AsSpan(_chunkBytes));
         _chunkBytes += part;
@@ -81,7 +81,7 @@ internal sealed class ChunkAssembler
             int needed = kept + bytes.Length;
             byte[] next = needed <= _payload.Length
                 ? _payload
-                : new byte[(int)Math.Min(Array.MaxLength, Math.Max(2L * needed, 2 * SnapshotFormat.ChunkBytes))];
+                : new byte[(int)Math.Min(Array.MaxLength, 2L * needed)];
             _payload.AsSpan(_start, kept).CopyTo(next);
             (_payload, _start, _end) = (next, 0, kept);
         }

@@ -4,8 +4,8 @@ using System.Text;
 namespace Coordination.Tree.Snapshots;
 
 /// <summary>Appends fields of records to a growing buffer, and returns the bytes from its front.</summary>
-/// <param name="capacity">The length of the buffer before it grows, in bytes. The default is for snapshots.</param>
-internal sealed class RecordWriter(int capacity = 2 * SnapshotFormat.ChunkBytes)
+/// <param name="capacity">The length of the buffer before it grows, in bytes.</param>
+internal sealed class RecordWriter(int capacity = 4 << 10)
 {
     private byte[] _buffer = new byte[capacity];
     private int _start;

@@ -8,6 +8,19 @@ namespace Coordination.Tests.Tree.Snapshots;
 
 public sealed class SnapshotTests
 {
+    // Each array of 85,000 bytes or more brings the next full garbage collection of the application nearer.
+    [Fact]
+    public void A_small_tree_is_written_and_read_without_large_arrays()
+    {
+        TreeImage image = new ZnodeTree().Capture();
+        Read(Write(image));
+
+        long before = GC.GetAllocatedBytesForCurrentThread();
+        Read(Write(image));
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 200_000);
+    }
+
     [Fact]
     public void A_tree_that_is_written_and_read_is_the_same_tree() => Cases.ForAll(150, (int seed) =>
     {

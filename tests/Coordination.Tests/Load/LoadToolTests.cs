@@ -80,7 +80,9 @@ public sealed class LoadToolTests
             "--first-warm-up", "0.2");
 
         Assert.Equal("", run.Errors);
-        Assert.Equal(4, run.Lines.Count(line => line.Contains(", disk alone ", StringComparison.Ordinal)));
+        string[] withDisk = [.. run.Lines.Where(line => line.Contains(", disk alone ", StringComparison.Ordinal))];
+        Assert.Equal(4, withDisk.Count(line => line.Contains("per second: ours", StringComparison.Ordinal)));
+        Assert.Equal(8, withDisk.Count(line => line.Contains("per second: bare server", StringComparison.Ordinal)));
     }
 
     [Theory]

@@ -101,8 +101,12 @@ internal sealed class StreamCompleteness
             return false;
         if (_existing.TryGetValue(missing.Path, out Stat? shown))
             return shown is not { } stat || missing.Zxid <= stat.Mzxid || missing.Zxid <= stat.Pzxid;
-        return _expected.FindLast(change => change.Path == missing.Path && change.Zxid <= _syncedBefore)
-            is { Type: WatchEventType.NodeDeleted or WatchEventType.NodeChildrenChanged };
+
+        // The znode was missing when it was read. It may have been created again before the reader heard of that.
+        List<WatchEvent> since = _expected.FindAll(change =>
+            change.Path == missing.Path && change.Zxid >= missing.Zxid && change.Zxid <= _syncedBefore);
+        return since.Exists(static change => change.Type == WatchEventType.NodeDeleted)
+            || since[^1].Type == WatchEventType.NodeChildrenChanged;
     }
 
     private WatchEvent? Translate(in Change change)

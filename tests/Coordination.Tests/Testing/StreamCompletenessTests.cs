@@ -145,6 +145,28 @@ public sealed class StreamCompletenessTests
             Assert.Throws<CheckFailedException>(() => new StreamCompleteness(stream, Changes).Check(true));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_znode_may_be_created_again_while_the_listing_without_it_is_on_its_way(bool yieldsCreation)
+    {
+        Change[] changes =
+        [
+            new(new Zxid(3), WatchEventType.NodeDataChanged, "/a"),
+            new(new Zxid(4), WatchEventType.NodeDeleted, "/a"),
+            new(new Zxid(5), WatchEventType.NodeCreated, "/a"),
+        ];
+        ObservedStream stream = Begin(recursive: false, happened: 5);
+        stream.Add(Armed);
+        stream.Add(new WatchEvent(WatchEventType.Synced, "/a", new Zxid(4)));
+        if (yieldsCreation)
+            stream.Add(Seen(WatchEventType.NodeCreated, "/a", 5));
+
+        Exception? gap = Record.Exception(() => new StreamCompleteness(stream, changes).Check(mustBeUpToDate: true));
+
+        Assert.Equal(yieldsCreation ? null : typeof(CheckFailedException), gap?.GetType());
+    }
+
     private static WatchEvent Seen(WatchEventType type, string path, long zxid) => new(type, path, new Zxid(zxid));
 
     // All of it had happened before the stream's reader took anything, or so much.

@@ -54,11 +54,9 @@ public sealed partial class CoordinationEnsemble
     /// <summary>See <see cref="ServingState.ServesUntil"/>.</summary>
     internal void ServeUntil(long timestamp) => Volatile.Write(ref _state.ServesUntil, timestamp);
 
-    /// <summary>
-    /// See <see cref="ServedSessions.HeardElsewhere"/> and <see cref="ServedSessions.CreatedElsewhere"/>.
-    /// </summary>
-    internal void ExpectHeardElsewhere(TimeSpan patience, Action<byte> created) =>
-        Change(state => (state.Sessions.HeardElsewhere, state.Sessions.CreatedElsewhere) = (patience, created));
+    /// <summary>See <see cref="ServedSessions.HeardElsewhere"/>.</summary>
+    internal void ExpectHeardElsewhere(TimeSpan patience) =>
+        Change(state => state.Sessions.HeardElsewhere = patience);
 
     /// <summary>See <see cref="ServedSessions.LetGo"/>.</summary>
     internal void LetGo(List<AttachSessionRequest> moved) => Change(state =>

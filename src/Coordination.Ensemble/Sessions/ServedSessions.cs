@@ -49,9 +49,6 @@ internal sealed class ServedSessions
     /// </summary>
     public TimeSpan HeardElsewhere { get; set; }
 
-    /// <summary>Called with the number of another replica when a session of that one is created.</summary>
-    public Action<byte>? CreatedElsewhere { get; set; }
-
     public int Count => _sessions.Count;
 
     /// <summary>Each session, and how long it stands if it is not heard from again.</summary>
@@ -304,11 +301,7 @@ internal sealed class ServedSessions
     private void OnCreated(in CreateSessionRequest create, CreateSessionResponse made, EnsembleConnection? opener)
     {
         if (create.Replica != _state.Options.Replica)
-        {
-            CreatedElsewhere?.Invoke(create.Replica);
             return;
-        }
-
         ServedSession session = Serve(new ServedSession(made.Session, create.TimeoutMs));
         if (opener is { Phase: ConnectionPhase.Connecting })
             opener.OnOpened(session, create.Password, SaysRemembered(create.RemembersAnswers));

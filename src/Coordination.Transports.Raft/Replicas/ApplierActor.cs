@@ -127,6 +127,8 @@ internal sealed class ApplierActor(
             Told?.Invoke(_origin, command.Command);
             if (command.Command.Body is AttachSessionRequest attach)
                 standing.OnAttached(attach.Replica);
+            else if (command.Command.Body is CreateSessionRequest create)
+                standing.OnAttached(create.Replica);
             if (isOwn)
                 (own, bytes) = (own + 1, bytes + entry.Payload.Length);
         }

@@ -66,7 +66,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         _ticksOfSilence = 2 * patience + patience / 2;
         _silent = new SilentReplicas(options.TimeProvider, _ticksOfSilence * options.Tick);
         if (!IsAlone)
-            Ensemble.ExpectHeardElsewhere(_ticksOfSilence * options.Tick, _silent.OnHeard);
+            Ensemble.ExpectHeardElsewhere(_ticksOfSilence * options.Tick);
         _standing = new Standing(Ensemble, _silent, IsAlone, options.EnforceQuota, patience);
     }
 

@@ -96,9 +96,9 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     public IReadOnlyList<RaftPeer> Peers { get; set; } = [];
 
     /// <summary>
-    /// Whether <see cref="Peers"/> is binding, for a cluster whose members never change. The replica then refuses a
-    /// directory whose cluster has other numbers, dials no other addresses, and adds or removes no member. To move a
-    /// member, restart all with its new address. Default: false.
+    /// Whether the members are exactly those in <see cref="Peers"/>, and never change. If so, the replica refuses the
+    /// directory of a cluster with other members. It dials only the addresses in <see cref="Peers"/>. It adds and
+    /// removes no member. To move a member, restart all members with its new address. Default: false.
     /// </summary>
     public bool FixedPeers { get; set; }
 

@@ -49,7 +49,7 @@ internal sealed class CallerCodec
         return caller;
     }
 
-    /// <summary>Like the other method, but returns the same object for the same bytes as at the last call.</summary>
+    /// <summary>Decodes a caller. If its bytes are those of the last one, returns the same object.</summary>
     /// <param name="from">The reader.</param>
     /// <param name="record">The bytes that <paramref name="from"/> reads.</param>
     public Identities Read(ref RecordReader from, ReadOnlySpan<byte> record)

@@ -98,7 +98,7 @@ internal sealed class PathCache
             (entry.Answer, entry.IsOpen) = (answer, isOpen);
     }
 
-    /// <summary>Forgets the answer of a znode whose record has changed in place.</summary>
+    /// <summary>Forgets the kept answer of a znode. Call it after a set in place.</summary>
     public void ForgetAnswer(Znode znode)
     {
         ref Entry entry = ref EntryOf(znode.PathHash);

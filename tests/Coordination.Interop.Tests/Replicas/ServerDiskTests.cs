@@ -3,7 +3,7 @@ using Coordination.Transports.Tcp.Client;
 
 namespace Coordination.Interop.Tests.Replicas;
 
-/// <summary>One <c>samples/Server</c> on a disk whose syncs fail or hang.</summary>
+/// <summary>One <c>samples/Server</c> on a bad disk. The syncs of the disk fail or hang.</summary>
 public sealed class ServerDiskTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("coordination-disk-");

@@ -12,13 +12,16 @@ internal sealed class CheckLoop(TrackedCheck check, TimeProvider clock, Action<C
     private CheckRun? _last;
     private int? _number;
 
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        ApartTime.Start(clock, apart => RepeatAsync(apart, cancellationToken));
+
+    private async Task RepeatAsync(TimeProvider apart, CancellationToken cancellationToken)
     {
         try
         {
             while (true)
             {
-                CheckResult result = await CheckAsync(cancellationToken).ConfigureAwait(false);
+                CheckResult result = await CheckAsync(apart, cancellationToken).ConfigureAwait(false);
                 cancellationToken.ThrowIfCancellationRequested();
                 _standing.Add(result.IsUp);
 
@@ -26,7 +29,7 @@ internal sealed class CheckLoop(TrackedCheck check, TimeProvider clock, Action<C
                 if (result.IsUp || _standing.IsUp == false)
                     _number = result.Value;
                 tell(new CheckStatus(check.Name, _standing.IsUp, _number, check.Weight, result.Reason));
-                await ApartTime.Of(clock).DelayAsync(check.Interval, cancellationToken).ConfigureAwait(false);
+                await apart.DelayAsync(check.Interval, cancellationToken).ConfigureAwait(false);
             }
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
@@ -36,11 +39,11 @@ internal sealed class CheckLoop(TrackedCheck check, TimeProvider clock, Action<C
     }
 
     // A check that hangs is not started a second time, so hanging checks do not pile up.
-    private ValueTask<CheckResult> CheckAsync(CancellationToken cancellationToken)
+    private ValueTask<CheckResult> CheckAsync(TimeProvider apart, CancellationToken cancellationToken)
     {
         if (_last is { IsOver: false })
             return ValueTask.FromResult(CheckResult.Down("the check before this one still runs"));
-        _last = new CheckRun(check, clock);
+        _last = new CheckRun(check, clock, WorkScheduler.For(apart));
         return _last.RunAsync(cancellationToken);
     }
 }

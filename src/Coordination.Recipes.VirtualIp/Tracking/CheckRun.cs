@@ -19,12 +19,13 @@ internal sealed class CheckRun
 
     /// <param name="check">The check.</param>
     /// <param name="clock">The clock of its time limit.</param>
-    public CheckRun(TrackedCheck check, TimeProvider clock)
+    /// <param name="scheduler">Runs the check and continues the caller, both without the pool.</param>
+    public CheckRun(TrackedCheck check, TimeProvider clock, IWorkScheduler scheduler)
     {
         _check = check;
         _clock = clock;
         _pool = WorkScheduler.For(clock);
-        _scheduler = WorkScheduler.For(ApartTime.Of(clock));
+        _scheduler = scheduler;
         _result = new Completion<CheckResult>(_scheduler);
     }
 
@@ -40,7 +41,7 @@ internal sealed class CheckRun
         using ITimer limit = _clock.CreateOwnTimer(
             static state => ((CheckRun)state!).OnLate(), // Not null: it is the state passed in.
             this, _check.Timeout, _check.Timeout);
-        _scheduler.Post(() => _ = CheckAsync());
+        _scheduler.PostApart(new ActionWorkItem(() => _ = CheckAsync()));
         try
         {
             return await _result.Task.ConfigureAwait(false);
@@ -48,7 +49,7 @@ internal sealed class CheckRun
         finally
         {
             if (!_isOver)
-                _scheduler.Post(Abandon);
+                _scheduler.PostApart(new ActionWorkItem(Abandon));
         }
     }
 

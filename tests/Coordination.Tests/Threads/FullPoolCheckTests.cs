@@ -16,6 +16,35 @@ public sealed class FullPoolCheckTests
             CheckInFullPool();
     }
 
+    /// <summary>Without a pause, a step often ends while the loop only begins to wait for it.</summary>
+    [Fact]
+    public async Task Checks_go_on_in_a_full_pool_however_quickly_they_follow_each_other()
+    {
+        if (OwnProcess.Told is null)
+            await OwnProcess.RunAsync([""], Stop);
+        else
+            RepeatInFullPool();
+    }
+
+    private static void RepeatInFullPool()
+    {
+        var check = new DelegateCheck("web", _ => ValueTask.FromResult(true)) { Interval = TimeSpan.Zero };
+        using var full = new FullPool();
+        CountdownEvent[] loops = [.. Enumerable.Range(0, 20).Select(_ => new CountdownEvent(2_000))];
+        using var end = new CancellationTokenSource();
+
+        foreach (CountdownEvent left in loops)
+        {
+            var loop = new CheckLoop(check, TimeProvider.System, status => _ = left.IsSet || left.Signal());
+            _ = loop.RunAsync(end.Token);
+        }
+
+        Array.ForEach(loops, left => left.Wait(Stop));
+
+        Assert.True(full.IsFull);
+        end.Cancel();
+    }
+
     private static void CheckInFullPool()
     {
         var check = new DelegateCheck("web", async _ =>

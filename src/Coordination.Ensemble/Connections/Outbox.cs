@@ -29,6 +29,12 @@ internal sealed class Outbox
     /// <summary>Whether a delivery runs or is posted. Always true while there is something to deliver.</summary>
     public bool IsScheduled { get; set; }
 
+    /// <summary>
+    /// Whether the connection is in a chain of <see cref="WokenConnections"/>. Set inside the exclusion, cleared
+    /// outside.
+    /// </summary>
+    public bool IsInChain { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
     /// <summary>Whether a delivery runs now.</summary>
     public bool IsDelivering { get; set; }
 

@@ -16,6 +16,10 @@ internal sealed class WokenConnections(Lock gate, IWorkScheduler scheduler)
 
     public void Add(EnsembleConnection connection)
     {
+        // A pump has delivered for it since it was woken, and its chain still waits for the thread that took it.
+        if (connection.Outbox.IsInChain)
+            return;
+        connection.Outbox.IsInChain = true;
         if (_last is null)
             _first = connection;
         else
@@ -47,8 +51,7 @@ internal sealed class WokenConnections(Lock gate, IWorkScheduler scheduler)
         EnsembleConnection? here = null;
         while (woken is not null)
         {
-            EnsembleConnection? next = woken.NextWoken;
-            woken.NextWoken = null; // Before it is posted: from then on it may be woken again.
+            EnsembleConnection? next = Unchain(woken);
             if (woken == caller && woken.TakesAtOnce)
                 here = woken;
             else
@@ -74,8 +77,7 @@ internal sealed class WokenConnections(Lock gate, IWorkScheduler scheduler)
         var together = new DeliveryRound();
         while (woken is not null)
         {
-            EnsembleConnection? next = woken.NextWoken;
-            woken.NextWoken = null; // As above.
+            EnsembleConnection? next = Unchain(woken);
             if (!woken.TakesAtOnce)
             {
                 scheduler.Post(woken);
@@ -91,6 +93,15 @@ internal sealed class WokenConnections(Lock gate, IWorkScheduler scheduler)
         }
 
         together.Execute();
+    }
+
+    // Returns the next connection. Call it before this one is posted: from then on it may be woken again.
+    private static EnsembleConnection? Unchain(EnsembleConnection first)
+    {
+        EnsembleConnection? next = first.NextWoken;
+        first.NextWoken = null;
+        first.Outbox.IsInChain = false;
+        return next;
     }
 
     private void Post()

@@ -284,7 +284,7 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
 
     private async ValueTask<bool> IsDecidedInTimeAsync(Completion<bool> gone)
     {
-        ITimer patience = _time.CreateTimer(
+        ITimer patience = _time.CreateOwnTimer(
             static gone => ((Completion<bool>)gone!).TrySetResult(false), // Not null: handed over here.
             gone,
             _state.Options.ShutdownTimeout,

@@ -20,9 +20,7 @@ internal sealed partial class Campaign(LeaderElection election, ElectionOptions 
     {
         // The work belongs to the application and may block. It must not block the caller, even if an ensemble in this
         // process answers at once.
-        var begun = new Completion<bool>(WorkScheduler.For(_clock));
-        begun.TrySetResult(true);
-        await begun.Task.ConfigureAwait(false);
+        await new LaterTurn(WorkScheduler.For(_clock));
         while (true)
         {
             cancellationToken.ThrowIfCancellationRequested();

@@ -22,9 +22,7 @@ internal sealed partial class QueueConsumer(
     {
         // The handler is the application's, and may block. It must block neither the caller nor other handlers, even if
         // an ensemble in this process answers at once.
-        var begun = new Completion<bool>(WorkScheduler.For(client.TimeProvider));
-        begun.TrySetResult(true);
-        await begun.Task.ConfigureAwait(false);
+        await new LaterTurn(WorkScheduler.For(client.TimeProvider));
         while (true)
         {
             try

@@ -61,9 +61,7 @@ internal sealed class ServerChecks(
     private async Task CheckAsync(Func<RealServer, TrackedCheck> make, Backend backend, CancellationToken end)
     {
         // The function belongs to the application, and the caller holds locks.
-        var begun = new Completion<bool>(WorkScheduler.For(clock));
-        begun.TrySetResult(true);
-        await begun.Task.ConfigureAwait(false);
+        await new LaterTurn(WorkScheduler.For(clock));
         if (!TryMakeCheck(make, backend.Server, out TrackedCheck? check, out string? fault))
         {
             tell(backend, false, fault);

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Coordination.Recipes.VirtualIp.Balancing.Choosing;
+using Coordination.Work;
 
 namespace Coordination.Recipes.VirtualIp.Balancing.Relaying;
 
@@ -21,7 +22,7 @@ internal sealed class BalancedConnection(
     /// <returns>Whether a server has taken the connection. If not, the client sees a reset.</returns>
     public async Task<bool> RunAsync()
     {
-        await default(LaterTurn); // The caller accepts the next client meanwhile.
+        await new LaterTurn(WorkScheduler.ThreadPool); // The caller accepts the next client meanwhile.
         try
         {
             client.Prepare();

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Coordination.Work;
 
 namespace Coordination.Recipes.VirtualIp.Balancing.Relaying;
 
@@ -96,7 +97,7 @@ internal sealed class Relay(Socket client, Socket server, RelayBuffers buffers, 
                 }
 
                 if (moves % MostInARow == 0)
-                    await default(LaterTurn);
+                    await new LaterTurn(WorkScheduler.ThreadPool);
             }
 
             _isHalfClosed = true;

@@ -181,9 +181,7 @@ internal sealed partial class PoolDesk : IThreadPoolWorkItem, IAsyncDisposable
     private async Task RunAsync(Task before)
     {
         // The caller has the lock, and may have much else to do.
-        var begun = new Completion<bool>(_scheduler);
-        begun.TrySetResult(true);
-        await begun.Task.ConfigureAwait(false);
+        await new LaterTurn(_scheduler);
         await before.ConfigureAwait(false);
         ITimer beat = _client.TimeProvider.CreateOwnTimer(
             // Not null: it is the state handed over.

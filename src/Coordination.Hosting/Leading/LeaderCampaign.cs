@@ -20,7 +20,7 @@ internal sealed partial class LeaderCampaign(
     private readonly CancellationTokenSource _stop = new();
     private TimeProvider _clock = TimeProvider.System;
     private Task _campaign = Task.CompletedTask;
-    private Task _term = Task.CompletedTask;
+    private volatile Task _term = Task.CompletedTask;
 
     // Runs before any service of the host starts, so that no service has to stop again if there is no client.
     public Task StartingAsync(CancellationToken cancellationToken)
@@ -82,8 +82,7 @@ internal sealed partial class LeaderCampaign(
     {
         try
         {
-            await election.RunAsLeaderAsync((term, ends) => _term = ServeAsync(term, ends), _stop.Token)
-                .ConfigureAwait(false);
+            await election.RunAsLeaderAsync(ServeAsync, _stop.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (_stop.IsCancellationRequested)
         {
@@ -101,6 +100,20 @@ internal sealed partial class LeaderCampaign(
     }
 
     private async Task ServeAsync(Leadership leadership, CancellationToken ends)
+    {
+        var over = new TaskCompletionSource();
+        _term = over.Task; // Before the work begins: it may run for long before it first awaits.
+        try
+        {
+            await WorkAsync(leadership, ends).ConfigureAwait(false);
+        }
+        finally
+        {
+            over.SetResult();
+        }
+    }
+
+    private async Task WorkAsync(Leadership leadership, CancellationToken ends)
     {
         AsyncServiceScope scope = services.CreateAsyncScope();
         await using (scope.ConfigureAwait(false))

@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Coordination.Transports.InMemory;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.Hosting;
 
@@ -124,6 +125,32 @@ public sealed class LeaderElectedServiceTests : IAsyncDisposable
         Assert.Equal("work begins", await ToldAsync());
 
         await host.StopAsync(Stop);
+
+        Assert.Equal(["work ends", "a stops the others"], await ToldAsync(2));
+    }
+
+    [Fact]
+    public async Task A_host_that_stops_waits_for_work_that_has_not_awaited_anything_yet()
+    {
+        var clock = new FakeTimeProvider();
+        using var mayEnd = new ManualResetEventSlim();
+        HostApplicationBuilder builder = Builder("a");
+        builder.Services.AddSingleton<TimeProvider>(clock).AddHostedService<OtherService>();
+        builder.Services.RunOnLeaderEvery(Election, TimeSpan.FromHours(1), (_, _) =>
+        {
+            _told.Writer.TryWrite("work begins");
+            mayEnd.Wait(CancellationToken.None);
+            _told.Writer.TryWrite("work ends");
+            return Task.CompletedTask;
+        });
+        using IHost host = builder.Build();
+        await host.StartAsync(Stop);
+        Assert.Equal("work begins", await ToldAsync());
+
+        Task stopping = host.StopAsync(Stop);
+        clock.Advance(TimeSpan.FromSeconds(2));
+        mayEnd.Set();
+        await stopping;
 
         Assert.Equal(["work ends", "a stops the others"], await ToldAsync(2));
     }

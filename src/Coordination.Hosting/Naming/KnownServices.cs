@@ -60,8 +60,11 @@ internal sealed partial class KnownServices : IAsyncDisposable, IDisposable
             using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
             try
             {
-                return known is null
-                    ? await _names.NextAsync(seen: null, either.Token).ConfigureAwait(false)
+                known ??= await _names.NextAsync(seen: null, either.Token).ConfigureAwait(false);
+
+                // The first list, too, may have been read before the service came.
+                return known is null || known.Matching(host).Count > 0
+                    ? known
                     : new ServiceNameList(await _directory.GetNamesAsync(either.Token).ConfigureAwait(false));
             }
             catch (Exception unanswered) when (!cancellationToken.IsCancellationRequested

@@ -80,12 +80,12 @@ public sealed class EndpointProviderTests : IAsyncDisposable
     {
         await using CoordinationClient client =
             await CoordinationClient.ConnectAsync(_ensemble.Transport, cancellationToken: Stop);
-        await RegisterAsync(client, "orders", "10.0.0.1");
+        ServiceRegistration orders = await RegisterAsync(client, "orders", "10.0.0.1");
         await RegisterAsync(client, "bills", "10.0.0.2");
         var clock = new FakeTimeProvider();
         var link = new FaultTransport(_ensemble.Transport, Faults.None, seed: 1, TimeProvider.System);
         using IHost host = Build(c => c.UseTransport(_ => link), clock);
-        await FollowOnceAsync(host);
+        await FollowOnceAsync(host, orders);
 
         link.Partition();
         var own = host.Services.GetRequiredService<ICoordinationClient>();
@@ -114,9 +114,9 @@ public sealed class EndpointProviderTests : IAsyncDisposable
     {
         await using CoordinationClient admin =
             await CoordinationClient.ConnectAsync(_ensemble.Transport, cancellationToken: Stop);
-        await RegisterAsync(admin, "orders", "10.0.0.1");
+        ServiceRegistration orders = await RegisterAsync(admin, "orders", "10.0.0.1");
         using IHost host = Build(c => c.UseInMemory(_ensemble));
-        await FollowOnceAsync(host);
+        await FollowOnceAsync(host, orders);
 
         Acl[] closed = [new Acl(Permissions.Admin, new AuthId("world", "anyone"))];
         await admin.SetAclAsync("/services/orders", closed, cancellationToken: Stop);
@@ -180,12 +180,14 @@ public sealed class EndpointProviderTests : IAsyncDisposable
         await client.Services().RegisterAsync(new ServiceInstance { Name = name, Address = address, Port = 80 }, Stop);
 
     /// <summary>Uses a provider until it follows the instances.</summary>
-    private static async Task FollowOnceAsync(IHost host)
+    private static async Task FollowOnceAsync(IHost host, ServiceRegistration only)
     {
         await using IServiceEndpointProvider provider = ProviderOf(host);
         Found found = await PopulateAsync(provider);
         Assert.Single(found.Endpoints);
-        // Not null: it was populated. It changes when the instances are followed.
+        // The provider may follow them already. Then only a change shows it.
+        await only.UpdateAsync(instance => instance with { Weight = 2 }, Stop);
+        // Not null: it was populated.
         while (!found.ChangeToken!.HasChanged)
         {
             Stop.ThrowIfCancellationRequested();

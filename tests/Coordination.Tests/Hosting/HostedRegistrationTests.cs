@@ -35,7 +35,11 @@ public sealed class HostedRegistrationTests : IAsyncDisposable
         await admin.SetAclAsync("/services", Acl.Open, cancellationToken: Stop);
 
         while ((await admin.Services().GetAsync("orders", Stop)).Instances.Count == 0)
+        {
             _clock.Advance(Second);
+            await Task.Yield();
+        }
+
         await host.StopAsync(Stop);
     }
 

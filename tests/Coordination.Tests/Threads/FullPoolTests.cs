@@ -33,7 +33,7 @@ public sealed class FullPoolTests
         await using TcpWorld plain = TcpWorld.Start();
         await using TcpWorld secure =
             TcpWorld.Start(options => options.Tls = new TlsServerOptions { Certificate = () => certificate });
-        Task cut = CutWhenAskedAsync(secure);
+        Task cut = CutWhenAskedAsync(plain, secure);
 
         await OwnProcess.RunAsync(
             [$"{plain.Server.EndPoint}", $"{secure.Server.EndPoint}", authority.Authorities[0].ExportCertificatePem()],
@@ -49,16 +49,16 @@ public sealed class FullPoolTests
             Tls = new TlsClientOptions { Authorities = () => [X509Certificate2.CreateFromPem(authority)] },
         });
 
-    private static async Task CutWhenAskedAsync(TcpWorld world)
+    private static async Task CutWhenAskedAsync(TcpWorld asked, TcpWorld cut)
     {
-        await using CoordinationClient client = await CoordinationClient.ConnectAsync(world.Ensemble.Transport);
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(asked.Ensemble.Transport);
         await foreach (WatchEvent change in client.WatchAsync("/cut", options: null, Stop))
         {
             if (change.Type == WatchEventType.NodeCreated)
                 break;
         }
 
-        await world.Server.DisposeAsync();
+        await cut.Server.DisposeAsync();
     }
 
     private static void LiveAndLose(TcpTransport plain, TcpTransport secure)
@@ -71,13 +71,15 @@ public sealed class FullPoolTests
         long[] provenUntil = [.. sessions.Select(session => session.ValidUntil)];
         LockLease[] leases = [Lock(clients[1], "/a"), Lock(clients[1], "/b")];
         using var told = new CountdownEvent(leases.Length);
+        int tester = Environment.CurrentManagedThreadId;
         foreach (LockLease lease in leases)
         {
             // Each waits for the others: told one after the other none would get through.
             lease.Lost.Register(() =>
             {
                 told.Signal();
-                told.Wait(Stop);
+                if (Environment.CurrentManagedThreadId != tester) // Else a stall has ended the session already.
+                    told.Wait(Stop);
             });
         }
 
@@ -87,8 +89,9 @@ public sealed class FullPoolTests
         Array.ForEach(heartbeats, heard => heard.Wait(Stop));
 
         // Dials, shakes hands and asks in the full pool.
-        CoordinationClient late = Connect(secure, Brief);
-        WaitingThread.Wait(() => late.CreateAsync("/cut"));
+        CoordinationClient late = Connect(secure, Lasting);
+        WaitingThread.Wait(() => late.CreateAsync("/late"));
+        WaitingThread.Wait(() => clients[0].CreateAsync("/cut"));
 
         told.Wait(Stop);
         Assert.All(leases, lease => Assert.False(lease.IsHeld));

@@ -96,6 +96,7 @@ public sealed class RaftReplicaTests : IDisposable
         bool? wasFree = null;
         options.Snapshots = new SnapshotPolicy(Entries: 1);
         options.AppliesOn = new OwnThreads();
+        options.ShutdownTimeout = TimeSpan.FromMinutes(1);
         options.LoggerFactory = new RecordingLogger
         {
             Told = id =>

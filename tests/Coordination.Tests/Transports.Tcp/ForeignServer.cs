@@ -49,15 +49,27 @@ internal sealed class ForeignServer : IAsyncDisposable
             {
                 await using var stream = new NetworkStream(await _listener.AcceptSocketAsync(), ownsSocket: true);
                 Connections++;
-                await GreetAsync(stream);
-                while (await ReadAsync(stream) is { } request && await TryAnswerAsync(stream, request))
-                {
-                }
+                await ServeAsync(stream);
             }
         }
         catch (Exception error) when (error is SocketException or ObjectDisposedException or InvalidOperationException)
         {
             // The test is over.
+        }
+    }
+
+    private async Task ServeAsync(NetworkStream stream)
+    {
+        try
+        {
+            await GreetAsync(stream);
+            while (await ReadAsync(stream) is { } request && await TryAnswerAsync(stream, request))
+            {
+            }
+        }
+        catch (IOException)
+        {
+            // The client has left, and may come again.
         }
     }
 

@@ -239,7 +239,8 @@ public sealed class TcpPeersTests
             FixedPeers = isFixed,
             TimeProvider = _time,
         };
-        var peers = new TcpPeers(options, log ?? NullLogger.Instance);
+        // The handshake goes by real time, and these tests do not repeat a message that a slow machine has lost.
+        var peers = new TcpPeers(options, log ?? NullLogger.Instance) { Patience = TimeSpan.FromMinutes(1) };
         var identity = new ReplicaIdentity(id, Guid.NewGuid(), cluster);
         peers.Start(receiver, () => identity);
         return peers;

@@ -6,9 +6,12 @@ using Coordination.Transports.Tcp.Client.Polling;
 namespace Coordination.Tests.Transports.Tcp.Client;
 
 /// <summary>A client's socket notices all that arrives, with the poller and with .NET's own way to wait.</summary>
-public sealed class ArrivalTests
+public sealed class ArrivalTests : IAsyncDisposable
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    // A test ends on the poller's thread, and the next one may block.
+    public async ValueTask DisposeAsync() => await Task.Yield();
 
     [Theory]
     [InlineData(true)]

@@ -367,6 +367,7 @@ public sealed class CoordinationServerTests
             await first.CreateAsync("/a");
             await first.CreateAsync("/b");
             SessionTicket ticket = first.Session.Ticket;
+            await first.DetachAsync(); // Otherwise it takes its session back.
             ConnectAnswerFrame taken = await client.GreetAsync(
                 new ConnectFrame(new ConnectRequest(ticket.Id, ticket.Password, 5_000, default, false)));
             ours = taken.Response;

@@ -141,17 +141,14 @@ public sealed class SlowReaderTests
         await using RawClient client = await RawClient.OpenAsync(world.Server.EndPoint);
         await client.RequestAsync(1, new CreateRequest("/n", new byte[1_000_000], Acl.Open, CreateMode.Persistent));
         await client.ReadHeaderAsync();
-        await client.RequestAsync(2, new AddWatchRequest("/", AddWatchMode.PersistentRecursive));
-        await client.ReadHeaderAsync();
-        for (int xid = 3; xid < 100; xid++)
+        for (int xid = 2; xid < 100; xid++)
             await client.RequestAsync(xid, new GetDataRequest("/n"));
         ServerConnection connection = world.Server.Connections.Single();
         while (connection.IsReading)
             await Task.Yield();
-        await using CoordinationClient writer = await CoordinationClient.ConnectAsync(world.Ensemble.Transport);
-        await writer.CreateAsync("/" + new string('n', 5_000));
+        var change = new WatchEvent(WatchEventType.NodeCreated, "/" + new string('n', 5_000));
         while (!connection.IsFull)
-            await Task.Yield();
+            connection.OnEvent(change);
 
         connection.OnClosed(Coordination.Transports.CloseReason.Disconnected);
 

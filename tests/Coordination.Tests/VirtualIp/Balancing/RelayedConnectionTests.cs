@@ -108,9 +108,15 @@ public sealed class RelayedConnectionTests : IDisposable
         await client.WriteAsync("x");
         await served.ReadAsync(1);
 
-        clock.Advance(TimeSpan.FromMinutes(6));
+        // The relay may note the time of its last byte only after the clock has moved.
+        Task<string> reading = client.ReadToEndAsync();
+        while (!reading.IsCompleted)
+        {
+            clock.Advance(TimeSpan.FromMinutes(6));
+            await Task.Yield();
+        }
 
-        await Assert.ThrowsAsync<SocketException>(() => client.ReadToEndAsync());
+        await Assert.ThrowsAsync<SocketException>(() => reading);
         await Assert.ThrowsAsync<SocketException>(() => served.ReadToEndAsync());
     }
 

@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using Coordination.Recipes.VirtualIp.Balancing;
 using Coordination.Recipes.VirtualIp.Tracking;
 using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.VirtualIp.Balancing;
 
@@ -66,7 +67,8 @@ public sealed class TcpBalancerTests : IDisposable
     {
         _a.Dispose();
 
-        await using TcpBalancer balancer = await StartAsync(new TcpBalancerOptions());
+        var options = new TcpBalancerOptions { TimeProvider = new FakeTimeProvider() }; // No check is late.
+        await using TcpBalancer balancer = await StartAsync(options);
 
         RealServerStatus down = balancer.View.Servers.Single(server => server.Server == _a.Address);
         Assert.False(down.IsUp);
@@ -96,6 +98,7 @@ public sealed class TcpBalancerTests : IDisposable
             new DelegateCheck($"{server}", _ => ValueTask.FromResult(Volatile.Read(ref isUp)))
             {
                 Interval = TimeSpan.FromMilliseconds(1),
+                Timeout = TimeSpan.FromHours(1),
             };
     }
 

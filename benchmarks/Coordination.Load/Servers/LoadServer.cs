@@ -11,7 +11,8 @@ internal sealed class LoadServer : IAsyncDisposable
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
     private const int StartAttempts = 3;
 
-    // ZooKeeper takes connections before it serves, and never answers some of those.
+    // ZooKeeper takes connections before it serves, and never answers some of those. A slow disk needs longer for a
+    // session, so the patience grows by a twentieth of the time since the start.
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(20);
 
     private Process? _process;
@@ -207,7 +208,8 @@ internal sealed class LoadServer : IAsyncDisposable
         {
             try
             {
-                RawConnection.OpenSession(EndPoint, greeting, patience: Patience).Dispose();
+                TimeSpan patience = Patience + (Stopwatch.GetElapsedTime(began) / 20);
+                RawConnection.OpenSession(EndPoint, greeting, patience: patience).Dispose();
                 return true;
             }
             catch (Exception notYet) when (notYet is SocketException or IOException)

@@ -9,17 +9,15 @@ using DotNext.Net.Cluster.Consensus.Raft.StateMachine;
 namespace Coordination.Replication;
 
 /// <summary>
-/// DotNext's Raft over TCP with its write-ahead log, set up as in its documentation. The state machine does nothing.
+/// DotNext's Raft over TCP with its write-ahead log, set up for a full load. The state machine does nothing.
 /// </summary>
 internal sealed class DotNextReplicas : IReplicated
 {
     private readonly byte[] _data = new byte[100];
-    private readonly List<(RaftCluster Replica, WriteAheadLog Log)> _replicas = [];
+    private readonly List<RaftCluster> _replicas = [];
     private RaftCluster? _leader;
 
-    public string Name => "DotNext";
-
-    public static async Task<DotNextReplicas> StartAsync(string folder, int[] ports)
+    public static async Task<DotNextReplicas> StartAsync(string folder, int[] ports, int inFlight)
     {
         var replicas = new DotNextReplicas();
         foreach (int port in ports)
@@ -32,26 +30,29 @@ internal sealed class DotNextReplicas : IReplicated
             var configuration = new RaftCluster.TcpConfiguration(new IPEndPoint(IPAddress.Loopback, port))
             {
                 ConfigurationStorage = storage,
-                LowerElectionTimeout = 500,
-                UpperElectionTimeout = 1_000,
+                // Long enough that a leader under full load on two cores keeps its followers.
+                LowerElectionTimeout = 3_000,
+                UpperElectionTimeout = 6_000,
                 ColdStart = false,
             };
 
             string place = Path.Combine(folder, $"dotnext-{port}");
-            var log = new WriteAheadLog(
-                new WriteAheadLog.Options { Location = Path.Combine(place, "log") },
-                new Nothing(Directory.CreateDirectory(Path.Combine(place, "state"))));
+            var options = new WriteAheadLog.Options
+            {
+                Location = Path.Combine(place, "log"),
+                ConcurrencyLevel = inFlight + 4,
+                ChunkSize = 16 << 20, // Each chunk is an open file. With the default of one page they run out.
+            };
+            var log = new WriteAheadLog(options, new Nothing(Directory.CreateDirectory(Path.Combine(place, "state"))));
             await log.InitializeAsync();
-            var own = new RaftCluster(configuration) { AuditTrail = log };
-            replicas._replicas.Add((own, log));
+            replicas._replicas.Add(new RaftCluster(configuration) { AuditTrail = log });
         }
 
-        await Task.WhenAll(replicas._replicas.Select(replica => replica.Replica.StartAsync(default)));
+        await Task.WhenAll(replicas._replicas.Select(replica => replica.StartAsync(default)));
         while (replicas._leader is null)
         {
             await Task.Delay(50);
-            replicas._leader = replicas._replicas
-                .Select(replica => replica.Replica).FirstOrDefault(own => !own.LeadershipToken.IsCancellationRequested);
+            replicas._leader = replicas._replicas.Find(own => !own.LeadershipToken.IsCancellationRequested);
         }
 
         return replicas;
@@ -60,16 +61,6 @@ internal sealed class DotNextReplicas : IReplicated
     public async ValueTask ReplicateAsync()
     {
         await _leader!.ReplicateAsync(_data); // Not null: it has started.
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        foreach ((RaftCluster own, WriteAheadLog log) in _replicas)
-        {
-            await own.StopAsync(default);
-            await own.DisposeAsync();
-            await log.DisposeAsync();
-        }
     }
 
     private sealed class Members : InMemoryClusterConfigurationStorage<EndPoint>

@@ -14,8 +14,6 @@ internal sealed class OurReplicas : IReplicated
     private readonly List<RaftReplica> _replicas = [];
     private CoordinationClient? _client;
 
-    public string Name => "ours";
-
     public static async Task<OurReplicas> StartAsync(string folder, int[] ports)
     {
         var ours = new OurReplicas();
@@ -37,11 +35,4 @@ internal sealed class OurReplicas : IReplicated
     }
 
     public async ValueTask ReplicateAsync() => await _client!.SetAsync(Znode, _data); // Not null: it has started.
-
-    public async ValueTask DisposeAsync()
-    {
-        await _client!.DisposeAsync(); // As above.
-        foreach (RaftReplica replica in _replicas)
-            await replica.DisposeAsync();
-    }
 }

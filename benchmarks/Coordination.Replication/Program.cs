@@ -1,65 +1,38 @@
-// Three replicas of ours beside three of DotNext's, in turn in this process and on the same disk: entries of 100 bytes,
-// one at a time and 1,000 in flight. An argument says how many seconds each turn is measured.
+// Three replicas of ours beside three of DotNext's, in turn and on the same disk: entries of 100 bytes, one at a time
+// and 1,000 in flight. An argument says how many seconds each turn is measured.
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using Coordination.Replication;
 
-TimeSpan warmUp = TimeSpan.FromSeconds(4);
-TimeSpan measured = TimeSpan.FromSeconds(args is [var seconds] ? int.Parse(seconds, CultureInfo.InvariantCulture) : 5);
-DirectoryInfo folder = Directory.CreateTempSubdirectory("coordination-replication-");
-try
+if (args is [string library, string inFlight, string measured, string place])
 {
-    foreach (int inFlight in (int[])[1, 1_000])
+    await new Turn(library, Number(inFlight), TimeSpan.FromSeconds(Number(measured))).RunAsync(place);
+    return;
+}
+
+int seconds = args is [string given] ? Number(given) : 5;
+foreach (int callers in (int[])[1, 1_000])
+{
+    for (int round = 0; round < 2; round++)
     {
-        for (int round = 0; round < 2; round++)
-        {
-            string own = Path.Combine(folder.FullName, $"{inFlight}-{round}");
-            await MeasureAsync(await OurReplicas.StartAsync(own, FreePorts()), inFlight);
-            await MeasureAsync(await DotNextReplicas.StartAsync(own, FreePorts()), inFlight);
-        }
+        await RunApartAsync(Turn.Ours, callers, seconds);
+        await RunApartAsync(Turn.DotNext, callers, seconds);
     }
 }
-finally
+
+// Each turn has a process of its own. So it inherits no heap and no threads, and it cannot hold up the next one.
+static async Task RunApartAsync(string library, int inFlight, int seconds)
 {
+    DirectoryInfo folder = Directory.CreateTempSubdirectory("coordination-replication-");
+    using Process turn = Process.Start(
+        Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
+        [typeof(Turn).Assembly.Location, library, $"{inFlight}", $"{seconds}", folder.FullName]);
+    if (!turn.WaitForExit(TimeSpan.FromSeconds(seconds + 30)))
+        turn.Kill();
+    await turn.WaitForExitAsync();
+    if (turn.ExitCode != 0)
+        Console.WriteLine($"{library,-8} {inFlight,5} in flight: no result, exit code {turn.ExitCode}");
     folder.Delete(recursive: true);
 }
 
-async Task MeasureAsync(IReplicated replicas, int inFlight)
-{
-    await using IReplicated disposed = replicas;
-    long begin = Stopwatch.GetTimestamp() + (long)(warmUp.TotalSeconds * Stopwatch.Frequency);
-    long end = begin + (long)(measured.TotalSeconds * Stopwatch.Frequency);
-    List<double>[] all = await Task.WhenAll(
-        Enumerable.Range(0, inFlight).Select(_ => Task.Run(() => CallAsync(replicas, begin, end))));
-    double[] latencies = [.. all.SelectMany(one => one).Order()];
-    Console.WriteLine(string.Create(
-        CultureInfo.InvariantCulture,
-        $"{replicas.Name,-8} {inFlight,5} in flight: {latencies.Length / measured.TotalSeconds,9:N0} per second, "
-        + $"p50 {latencies[latencies.Length / 2],8:N2} ms, p99 {latencies[latencies.Length * 99 / 100],8:N2} ms"));
-}
-
-static async Task<List<double>> CallAsync(IReplicated replicas, long begin, long end)
-{
-    var latencies = new List<double>();
-    for (long now = Stopwatch.GetTimestamp(); now < end;)
-    {
-        long sentAt = now;
-        await replicas.ReplicateAsync();
-        now = Stopwatch.GetTimestamp();
-        if (now >= begin && now < end)
-            latencies.Add(Stopwatch.GetElapsedTime(sentAt, now).TotalMilliseconds);
-    }
-
-    return latencies;
-}
-
-static int[] FreePorts()
-{
-    TcpListener[] listeners = [.. Enumerable.Range(0, 3).Select(_ => new TcpListener(IPAddress.Loopback, 0))];
-    Array.ForEach(listeners, listener => listener.Start());
-    int[] ports = [.. listeners.Select(listener => ((IPEndPoint)listener.LocalEndpoint).Port)];
-    Array.ForEach(listeners, listener => listener.Dispose());
-    return ports;
-}
+static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);

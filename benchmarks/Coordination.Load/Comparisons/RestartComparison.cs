@@ -23,6 +23,9 @@ internal sealed class RestartComparison(
 
     public string Name => name;
 
+    /// <summary>Whether a full load of sets goes before each kill. The log is then at its longest.</summary>
+    public bool IsBusy { get; init; }
+
     public async Task<bool> RunAsync(ComparisonContext context)
     {
         Scoreboard? board = null;
@@ -35,6 +38,8 @@ internal sealed class RestartComparison(
             board.Add(Memory, server.Name, ProcessFigures.MemoryOf(server.ProcessId ?? 0) / 1024.0);
             for (int start = 0; start < context.Rounds; start++)
             {
+                if (IsBusy)
+                    await LoadAsync(server, context);
                 await server.RestartAsync();
                 await RequireLastAsync(server);
                 board.Add(Start, server.Name, server.StartedIn.TotalMilliseconds);
@@ -48,6 +53,13 @@ internal sealed class RestartComparison(
         bool isSmall = board?.Judge(new Bar(Memory, memoryRatio, IsMost: true), context.Report) ?? false;
         board?.Judge(new Bar(Start, 1, IsMost: true), context.Report);
         return isSmall && board!.Judge(new Bar(Start, mostMs, IsMost: true) { IsAbsolute = true }, context.Report);
+    }
+
+    private async Task LoadAsync(LoadServer server, ComparisonContext context)
+    {
+        var plan = new LoadPlan { Operation = LoadOperation.Set, WarmUp = context.WarmUp, Measured = context.Measured };
+        await Generator.PrepareAsync(server.EndPoint, plan);
+        context.Report.Row(name, $"{GeneratorKind.Raw}", server.Name, await RawGenerator.RunAsync(server, plan));
     }
 
     private static async Task RequireLastAsync(LoadServer server)

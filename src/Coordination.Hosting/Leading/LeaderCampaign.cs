@@ -101,15 +101,15 @@ internal sealed partial class LeaderCampaign(
 
     private async Task ServeAsync(Leadership leadership, CancellationToken ends)
     {
-        var over = new TaskCompletionSource();
-        _term = over.Task; // Before the work begins: it may run for long before it first awaits.
+        var over = new Completion<bool>(WorkScheduler.For(_clock));
+        _term = over.Task.AsTask(); // Before the work begins: it may run for long before it first awaits.
         try
         {
             await WorkAsync(leadership, ends).ConfigureAwait(false);
         }
         finally
         {
-            over.SetResult();
+            over.TrySetResult(true);
         }
     }
 

@@ -18,9 +18,13 @@ internal sealed class StandardErrorLogs : IOptionsMonitor<ConsoleLoggerOptions>
         QueueFullMode = ConsoleLoggerQueueFullMode.DropWrite,
     };
 
-    public static ILoggerFactory Create(LogLevel least = LogLevel.Information) => new LoggerFactory(
-        [new ConsoleLoggerProvider(new StandardErrorLogs())],
-        new LoggerFilterOptions { MinLevel = least });
+    public static ILoggerFactory Create(LogLevel least = LogLevel.Information)
+    {
+        // A factory disposes only the providers that were added, and disposing writes the last lines.
+        var logs = new LoggerFactory([], new LoggerFilterOptions { MinLevel = least });
+        logs.AddProvider(new ConsoleLoggerProvider(new StandardErrorLogs()));
+        return logs;
+    }
 
     public ConsoleLoggerOptions Get(string? name) => CurrentValue;
 

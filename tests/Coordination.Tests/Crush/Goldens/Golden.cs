@@ -3,7 +3,7 @@ using Coordination.Samples.Crush;
 
 namespace Coordination.Tests.Crush.Goldens;
 
-/// <summary>What Ceph's own tools answered, unpacked once per run.</summary>
+/// <summary>What Ceph's own tools answered, unpacked once.</summary>
 internal static class Golden
 {
     private static readonly Lazy<string> Unpacked = new(Unpack);
@@ -49,12 +49,27 @@ internal static class Golden
         return made;
     }
 
+    // Tests that run in a process of their own come here too. So a folder appears whole, and is never written again.
     private static string Unpack()
     {
-        string folder = Path.Combine(AppContext.BaseDirectory, "crush-goldens");
-        foreach (string archive in Directory.EnumerateFiles(Path.Combine(AppContext.BaseDirectory, "Crush/Goldens"),
-            "*.zip"))
-            ZipFile.ExtractToDirectory(archive, folder, overwriteFiles: true);
+        string[] archives = Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "Crush/Goldens"), "*.zip");
+        long version = archives.Max(File.GetLastWriteTimeUtc).Ticks;
+        string folder = Path.Combine(AppContext.BaseDirectory, $"crush-goldens-{version}");
+        if (Directory.Exists(folder))
+            return folder;
+
+        string own = $"{folder}-{Environment.ProcessId}";
+        foreach (string archive in archives)
+            ZipFile.ExtractToDirectory(archive, own, overwriteFiles: true);
+        try
+        {
+            Directory.Move(own, folder);
+        }
+        catch (IOException) when (Directory.Exists(folder))
+        {
+            Directory.Delete(own, recursive: true); // Another process was faster.
+        }
+
         return folder;
     }
 }

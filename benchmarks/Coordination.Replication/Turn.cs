@@ -28,7 +28,7 @@ internal sealed class Turn(string library, int inFlight, TimeSpan measured)
             : await DotNextReplicas.StartAsync(folder, FreePorts(), inFlight);
         Task[] callers = [.. Enumerable.Range(0, inFlight).Select(_ => Task.Run(() => CallAsync(replicas)))];
 
-        // Not on the pool, which the callers keep busy.
+        // It blocks, because a timer would wait for a thread of the pool, which the callers keep busy.
         Task.WaitAny(callers, WarmUp);
         long began = Stopwatch.GetTimestamp();
         _isMeasured = true;

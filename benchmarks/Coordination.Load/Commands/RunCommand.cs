@@ -53,7 +53,7 @@ internal static class RunCommand
         {
             foreach (LoadServer server in servers)
             {
-                LoadResult result = await Generator.RunAsync(client, server, plan.Anew());
+                LoadResult result = await Generator.RunUntilAnsweredAsync(client, server, plan.Anew());
                 report.Row($"{plan.Operation}", $"{client}", server.Name, result);
                 report.Json($"{plan.Operation}", $"{client}", server.Name, result);
                 isGood &= result.Tally.Errors == 0 && result.Operations > 0;

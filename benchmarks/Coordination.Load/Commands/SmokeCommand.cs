@@ -8,8 +8,6 @@ namespace Coordination.Load.Commands;
 /// <summary><c>smoke</c>: runs every load on our server for a short time, so that a broken one is noticed.</summary>
 internal static class SmokeCommand
 {
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
-
     private static readonly (GeneratorKind Client, LoadPlan Plan)[] Loads =
     [
         .. from client in (GeneratorKind[])[GeneratorKind.Raw, GeneratorKind.Ours]
@@ -30,21 +28,12 @@ internal static class SmokeCommand
         bool isGood = true;
         foreach ((GeneratorKind client, LoadPlan plan) in Loads)
         {
-            LoadResult result = await LoadAsync(client, server, plan, seconds);
+            LoadResult result = await Generator.RunUntilAnsweredAsync(
+                client, server, plan with { WarmUp = seconds / 10, Measured = seconds });
             report.Row($"{plan.Operation}", $"{client}", server.Name, result);
             isGood &= result.Tally.Errors == 0 && result.Operations > 0;
         }
 
         return isGood ? 0 : 1;
-    }
-
-    // A busy machine may give so brief a load no time at all.
-    private static async Task<LoadResult> LoadAsync(
-        GeneratorKind client, LoadServer server, LoadPlan plan, TimeSpan seconds)
-    {
-        LoadPlan brief = plan with { WarmUp = seconds / 10, Measured = seconds };
-        LoadResult result = await Generator.RunAsync(client, server, brief);
-        bool hadNoTime = result.Operations == 0 && result.Tally.Errors == 0 && seconds < Longest;
-        return hadNoTime ? await LoadAsync(client, server, plan, 2 * seconds) : result;
     }
 }

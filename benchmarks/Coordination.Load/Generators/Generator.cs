@@ -8,6 +8,8 @@ namespace Coordination.Load.Generators;
 /// <summary>Runs a plan on a server, and measures it.</summary>
 internal static class Generator
 {
+    private static readonly TimeSpan LongestBrief = TimeSpan.FromSeconds(10);
+
     public static async Task<LoadResult> RunAsync(GeneratorKind kind, LoadServer server, LoadPlan plan)
     {
         if (server.HasZnodes && plan.Operation != LoadOperation.Sessions)
@@ -19,6 +21,15 @@ internal static class Generator
             GeneratorKind.Bare => await BareGenerator.RunAsync(server, plan),
             _ => await JavaGenerator.RunAsync(server, plan),
         };
+    }
+
+    /// <summary>Repeats a brief load for twice as long while a busy machine gives it no time at all.</summary>
+    public static async Task<LoadResult> RunUntilAnsweredAsync(GeneratorKind kind, LoadServer server, LoadPlan plan)
+    {
+        LoadResult result = await RunAsync(kind, server, plan);
+        return result is { Operations: 0, Tally.Errors: 0 } && plan.Measured < LongestBrief
+            ? await RunUntilAnsweredAsync(kind, server, plan.Anew() with { Measured = 2 * plan.Measured })
+            : result;
     }
 
     public static TcpTransport TransportTo(IPEndPoint server) =>

@@ -68,7 +68,7 @@ internal sealed class RawLoop(IRawWorkload workload, LoadWindow window) : IDispo
             long now = Stopwatch.GetTimestamp();
             for (int i = 0; i < ready; i++)
                 Serve(_epoll.Ready(i), now);
-            if (workload.Tick is { } tick && Stopwatch.GetElapsedTime(lastTick, now) >= tick)
+            if (!window.IsOver && workload.Tick is { } tick && Stopwatch.GetElapsedTime(lastTick, now) >= tick)
             {
                 lastTick = now;
                 workload.OnTick(now);

@@ -103,8 +103,8 @@ internal sealed class ClusterWork : IAsyncDisposable
         await _names.DisposeAsync();
     }
 
-    // A busy machine may cost a client its session at any time.
-    private static Task<TimeSpan> InsistAsync(Func<Task> request) => Pace.WaitUntilAsync(
+    /// <summary>Repeats a request. A busy machine may cost a client its session at any time.</summary>
+    internal static Task<TimeSpan> InsistAsync(Func<Task> request) => Pace.WaitUntilAsync(
         async () =>
         {
             try

@@ -37,10 +37,9 @@ internal sealed class CreatedNames : IAsyncDisposable
         await _stop.CancelAsync();
         int acknowledged = await _writing.WaitAsync(Pace.Patience, TimeProvider.System);
         await (await Task.WhenAny(_told.Task, _reading)).WaitAsync(Pace.Patience, TimeProvider.System);
-        await _watching.SyncAsync(_root);
-        string[] there = [.. (await _watching.GetChildrenAsync(_root)).Names];
+        IReadOnlyList<string> there = await ListAsync();
         Assert.Equal(there.Order(), _seen.Order());
-        Assert.True(there.Length >= acknowledged, $"{acknowledged} names were created, and {there.Length} are there.");
+        Assert.True(there.Count >= acknowledged, $"{acknowledged} names were created, and {there.Count} are there.");
         return acknowledged;
     }
 
@@ -82,6 +81,17 @@ internal sealed class CreatedNames : IAsyncDisposable
         }
     }
 
+    private async Task<IReadOnlyList<string>> ListAsync()
+    {
+        IReadOnlyList<string> names = [];
+        await ClusterWork.InsistAsync(async () =>
+        {
+            await _watching.SyncAsync(_root);
+            names = (await _watching.GetChildrenAsync(_root)).Names;
+        });
+        return names;
+    }
+
     private async Task ReadAsync()
     {
         var options = new WatchOptions { Recursive = true, BufferedEvents = 1 << 20 };
@@ -92,7 +102,7 @@ internal sealed class CreatedNames : IAsyncDisposable
             if (change.Type == WatchEventType.Armed)
                 _armed.TrySetResult();
             else if (change.Coalesced)
-                _found.UnionWith((await _watching.GetChildrenAsync(_root)).Names);
+                _found.UnionWith(await ListAsync());
             else if (change.Type == WatchEventType.NodeCreated)
                 Assert.True((_seen.Add(name) && change.Zxid > last) || _found.Contains(name), $"{change} came again.");
             last = change.Zxid ?? last;

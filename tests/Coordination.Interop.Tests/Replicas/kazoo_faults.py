@@ -59,7 +59,7 @@ def move(is_busy):
     assert suspended.wait(PATIENCE), "The connection stands."
     client.retry(client.sync, "/")
     assert "socket connection" in Drops.reasons[0], Drops.reasons
-    assert KazooState.LOST not in states and client.client_id[0] == session, states
+    assert KazooState.LOST not in states and client._session_id == session, states
 
     other = connect()
     other.retry(other.sync, "/")
@@ -93,7 +93,7 @@ logger.addHandler(Drops())
 states, suspended, seen = [], threading.Event(), queue.Queue()
 client = connect(logger=logger)
 client.add_listener(on_state)
-session = client.client_id[0]
+session = client._session_id
 create("/mine", ephemeral=True)
 create("/watched")
 client.DataWatch("/watched", lambda data, stat: seen.put(data))

@@ -59,8 +59,8 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
     public void ForgetZxid() => LastZxid = ToldZxid = Zxid.None;
 
     /// <summary>
-    /// A session has begun that another client may have used. Its requests get higher xids than that client's, or the
-    /// ensemble would mistake them for that client's requests.
+    /// The session may have been used before, by this client or another. Its requests get higher xids than those, or
+    /// the ensemble would mistake them for retries. No write may be unanswered.
     /// </summary>
     public void ContinueAfter(int xid)
     {

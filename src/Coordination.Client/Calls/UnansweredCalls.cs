@@ -35,13 +35,18 @@ internal sealed class UnansweredCalls
             _oldest = _next;
     }
 
-    /// <summary>Begins to count for another session, after the last xid that was used in it.</summary>
-    /// <exception cref="InvalidOperationException">Calls of the last session are unanswered.</exception>
+    /// <summary>Goes on after the last xid that was used in a session. Unanswered reads get new xids.</summary>
+    /// <exception cref="InvalidOperationException">A write is unanswered: it could be done twice.</exception>
     public void ContinueAfter(int xid)
     {
-        if (Count > 0)
-            throw new InvalidOperationException($"{Count} requests of the last session are pending.");
+        Call[] reads = ToArray();
+        if (Array.Exists(reads, static call => !call.IsRead))
+            throw new InvalidOperationException("An unanswered write cannot get another xid.");
+        foreach (Call read in reads)
+            Take(read.Xid);
         _oldest = _next = Xids.After(xid);
+        foreach (Call read in reads)
+            Add(read);
     }
 
     public void Add(Call call)

@@ -32,6 +32,9 @@ internal sealed partial class SessionDriver
     // A caller was told that the session in force is overdue and cannot be proven: from then on nothing proves it.
     private bool _wasDenied;
     private int _lastXid;
+
+    // False while the session has had only connections that do not tell its last xid: plain or read-only ones.
+    private bool _knowsLastXid;
     private ClientSession _session;
 
     public SessionDriver(
@@ -277,7 +280,7 @@ internal sealed partial class SessionDriver
     private void Prepare()
     {
         SessionGrant grant = _machine.Granted;
-        _pipe.ContinueAfter(_lastXid);
+        TakeUpXids(grant);
         Attach(grant, isReserved: true);
         if (IsEnding)
         {
@@ -308,7 +311,7 @@ internal sealed partial class SessionDriver
         session.MoveValidUntil(_machine.ValidUntil);
         Volatile.Write(ref _session, session);
         if (!_pipe.IsReserved)
-            _pipe.ContinueAfter(_lastXid);
+            TakeUpXids(grant);
         Serve(grant, _pipe.IsReserved ? [] : Attach(grant, isReserved: false));
     }
 
@@ -317,11 +320,19 @@ internal sealed partial class SessionDriver
         SessionGrant grant = _machine.Granted;
         Log.SessionResumed(_logger, grant.Ticket.Id);
         _session.Regrant(grant);
+        if (!_knowsLastXid && grant.RemembersAnswers)
+            TakeUpXids(grant);
         Call[] unanswered = Attach(grant, isReserved: IsEnding);
         if (IsEnding)
             SendClose();
         else
             Serve(grant, unanswered);
+    }
+
+    private void TakeUpXids(in SessionGrant grant)
+    {
+        _pipe.ContinueAfter(_lastXid);
+        _knowsLastXid = grant.RemembersAnswers;
     }
 
     // On a new connection identities go out first, then watches, unanswered requests, and waiting ones.

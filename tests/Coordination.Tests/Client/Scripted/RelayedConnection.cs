@@ -38,7 +38,7 @@ internal abstract class RelayedConnection : ITransportConnection, IConnectionSin
 
     public void Dispose() => Inner.Dispose();
 
-    public void OnConnected(in ConnectResponse answer) => Sink.OnConnected(answer);
+    public virtual void OnConnected(in ConnectResponse answer) => Sink.OnConnected(answer);
 
     public virtual void OnAnswer(int xid, in Answer<Response> answer) => Sink.OnAnswer(xid, answer);
 

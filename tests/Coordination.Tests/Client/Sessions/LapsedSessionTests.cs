@@ -1,6 +1,7 @@
 using Coordination.Internal;
 using Coordination.Requests;
 using Coordination.Tests.Client.Scripted;
+using Coordination.Transports;
 
 namespace Coordination.Tests.Client.Sessions;
 
@@ -42,6 +43,24 @@ public sealed class LapsedSessionTests
         Assert.Equal(ConnectionState.Connected, _scripted.Client.State);
         Assert.Single(Server.SentOf<GetDataRequest>());
         Assert.False(read.IsCompleted);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Its_numbers_go_on_as_soon_as_a_server_tells_them(bool isReadOnlyFirst)
+    {
+        Lapse();
+        Server.Accept(remembersAnswers: false, isReadOnly: isReadOnlyFirst);
+        Server.AnswerLast<SyncRequest>(5, new SyncResponse("/"));
+        Server.AnswerLast<GetEphemeralsRequest>(5, new GetEphemeralsResponse([]));
+        _ = _scripted.Client.GetAsync("/a");
+
+        _scripted.Reconnect().Accept(lastXid: 140);
+        _ = _scripted.Client.SetAsync("/a", default);
+
+        Assert.Equal(new RequestHeader(141, 140), Server.SentOf<GetDataRequest>().Single().Header);
+        Assert.Equal(new RequestHeader(142, 140), Server.SentOf<SetDataRequest>().Single().Header);
     }
 
     [Fact]

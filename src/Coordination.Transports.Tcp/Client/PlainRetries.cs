@@ -7,10 +7,13 @@ namespace Coordination.Transports.Tcp.Client;
 /// answer. The server may not accept the eight extra bytes by which servers of this library are recognised (RAFT.md
 /// §6.4). But usually it serves no clients at all, because it has no quorum or is starting. To save it from twice the
 /// load, the handshake is repeated only the first time, the second, the fourth and so on. If the server has answered
-/// the longer form before, it is not repeated the first time.
+/// the longer form before, this begins much later. Such a server is probably one of ours that is starting. If it began
+/// to serve between the two attempts, the connection would lose what only our servers offer.
 /// </summary>
 internal sealed class PlainRetries
 {
+    private const int LeastClosedOfKnown = 64;
+
     private int _closed;
     private volatile bool _bearsAll;
 
@@ -30,5 +33,5 @@ internal sealed class PlainRetries
         return isAnswered;
     }
 
-    private bool IsDue(int closed) => BitOperations.IsPow2(closed) && !(_bearsAll && closed == 1);
+    private bool IsDue(int closed) => BitOperations.IsPow2(closed) && (!_bearsAll || closed >= LeastClosedOfKnown);
 }

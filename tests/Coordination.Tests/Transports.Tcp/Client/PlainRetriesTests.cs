@@ -18,13 +18,14 @@ public sealed class PlainRetriesTests
     }
 
     [Fact]
-    public async Task A_server_that_has_answered_is_not_asked_twice_when_it_closes()
+    public async Task A_server_that_has_answered_is_asked_in_the_plain_form_only_after_it_has_closed_for_long()
     {
         await _retries.RunAsync(Ask(answers: true));
 
-        await _retries.RunAsync(Ask(answers: false));
+        for (int i = 0; i < 64; i++)
+            await _retries.RunAsync(Ask(answers: false));
 
-        Assert.Equal([false, false], _asked);
+        Assert.Equal(1 + 64, _asked.IndexOf(true));
     }
 
     private Func<bool, Task<bool>> Ask(bool answers) => isPlain =>

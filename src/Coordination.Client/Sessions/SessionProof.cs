@@ -10,6 +10,9 @@ internal sealed class SessionProof
     private SessionTimes _times;
     private bool _isReadOnly;
 
+    // Whether any server of the session has shown itself as one of this library. A plain connection does not show it.
+    private bool _isOfThisLibrary;
+
     // The session is on an ensemble of this library, and its server has no quorum. The other servers may have ended it
     // and granted its leases to others, so no answer of this server proves it.
     private bool _isUnproven;
@@ -31,7 +34,8 @@ internal sealed class SessionProof
     {
         bool isShorter = times.ValidFor < _times.ValidFor;
         bool isInForce = !isNew && askedAt < ValidUntil;
-        _isUnproven = isReadOnly && isInForce && (_isUnproven || _times.Chain is null);
+        _isOfThisLibrary = times.Chain is null || (_isOfThisLibrary && !isNew);
+        _isUnproven = isReadOnly && isInForce && _isOfThisLibrary;
         _times = times;
         _isReadOnly = isReadOnly;
         _commitDue = long.MinValue;
@@ -44,6 +48,7 @@ internal sealed class SessionProof
         }
         else
         {
+            _isProvenByCommits = false; // What the chain knows of commits grows old from now on.
             long proven = askedAt + times.ValidFor;
             ValidUntil = isNew || isShorter ? proven : Math.Max(ValidUntil, proven);
         }

@@ -1,0 +1,41 @@
+using Coordination.Sessions;
+
+namespace Coordination.Tests.Client.Sessions;
+
+/// <summary>A session on servers of ours, of which some were reached by the plain handshake. Times are in ms.</summary>
+public sealed class SessionProofTests
+{
+    private static readonly SessionTimes Full = SessionTimes.For(9_000, remembersAnswers: true, 2_000, 1_000);
+    private static readonly SessionTimes Plain = SessionTimes.For(9_000, remembersAnswers: false, 2_000, 1_000);
+
+    private readonly SessionProof _proof = new();
+
+    public SessionProofTests() => _proof.Begin(Full, askedAt: 0, isNew: true, isReadOnly: false);
+
+    [Fact]
+    public void A_read_only_server_proves_nothing_after_a_plain_connection_either()
+    {
+        _proof.Begin(Plain, askedAt: 1_000, isNew: false, isReadOnly: false);
+        long proven = _proof.ValidUntil;
+
+        _proof.Begin(Plain, askedAt: 2_000, isNew: false, isReadOnly: true);
+        _proof.Answered(now: 3_000, sentAt: 3_000, isCommitted: false);
+
+        Assert.Equal(proven, _proof.ValidUntil);
+    }
+
+    [Fact]
+    public void The_commits_of_an_earlier_plain_connection_do_not_end_it()
+    {
+        _proof.Begin(Plain, askedAt: 1_000, isNew: false, isReadOnly: false);
+        _proof.Answered(now: 1_000, sentAt: 1_000, isCommitted: true);
+        Assert.True(_proof.TryHold(now: 1_000));
+        _proof.Begin(Full, askedAt: 2_000, isNew: false, isReadOnly: false);
+        for (long now = 3_000; now <= 60_000; now += 1_000)
+            _proof.Answered(now, sentAt: now, isCommitted: false);
+
+        _proof.Begin(Plain, askedAt: 61_000, isNew: false, isReadOnly: false);
+
+        Assert.Equal(61_000 + Plain.ValidFor, _proof.ValidUntil);
+    }
+}

@@ -37,7 +37,9 @@ internal sealed class SessionPreparation(
     public void Begin(bool isLapsed) => Ask(new SyncRequest(ZPath.Root), answer =>
     {
         _hasBegunAnew = answer.Zxid < pipe.LastZxid;
-        if (isLapsed)
+        if (isLapsed && answer.Code == ErrorCode.NotReadOnly)
+            machine.Abandon(clock.GetTimestamp()); // Without a quorum, the server may not know all its znodes yet.
+        else if (isLapsed)
             List();
         else
             Finish();

@@ -45,13 +45,22 @@ public sealed class LapsedSessionTests
         Assert.False(read.IsCompleted);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void Its_numbers_go_on_as_soon_as_a_server_tells_them(bool isReadOnlyFirst)
+    [Fact]
+    public void It_is_given_up_on_a_server_without_a_quorum_which_may_not_know_all_that_it_holds()
     {
         Lapse();
-        Server.Accept(remembersAnswers: false, isReadOnly: isReadOnlyFirst);
+
+        Server.Accept(remembersAnswers: false, isReadOnly: true);
+        Server.AnswerLast<SyncRequest>(5, null, ErrorCode.NotReadOnly);
+
+        Assert.Equal(SessionId.None, Server.Asked?.Session);
+    }
+
+    [Fact]
+    public void Its_numbers_go_on_as_soon_as_a_server_tells_them()
+    {
+        Lapse();
+        Server.Accept(remembersAnswers: false);
         Server.AnswerLast<SyncRequest>(5, new SyncResponse("/"));
         Server.AnswerLast<GetEphemeralsRequest>(5, new GetEphemeralsResponse([]));
         _ = _scripted.Client.GetAsync("/a");

@@ -33,7 +33,7 @@ internal sealed partial class SessionDriver
     private bool _wasDenied;
     private int _lastXid;
 
-    // False while the session has had only connections that do not tell its last xid: plain or read-only ones.
+    // False after a plain or read-only connection: there the ensemble neither tells nor follows the xids.
     private bool _knowsLastXid;
     private ClientSession _session;
 
@@ -322,6 +322,7 @@ internal sealed partial class SessionDriver
         _session.Regrant(grant);
         if (!_knowsLastXid && grant.RemembersAnswers)
             TakeUpXids(grant);
+        _knowsLastXid = grant.RemembersAnswers;
         Call[] unanswered = Attach(grant, isReserved: IsEnding);
         if (IsEnding)
             SendClose();

@@ -27,6 +27,19 @@ public sealed class RequestNumberingTests
         Assert.Equal(new RequestHeader(1, 0), scripted.Server.SentOf<SetDataRequest>().Single().Header);
     }
 
+    /// <summary>On a plain connection the numbers may come round to just behind the last that the tree knows.</summary>
+    [Fact]
+    public void After_a_plain_connection_the_numbers_go_on_from_the_last_that_the_ensemble_knows()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected();
+        scripted.Reconnect().Accept(remembersAnswers: false);
+
+        scripted.Reconnect().Accept(lastXid: 140);
+        _ = scripted.Client.SetAsync("/a", default);
+
+        Assert.Equal(new RequestHeader(141, 140), scripted.Server.SentOf<SetDataRequest>().Single().Header);
+    }
+
     [Fact]
     public void Requests_are_sent_again_under_their_numbers_where_these_go_round()
     {

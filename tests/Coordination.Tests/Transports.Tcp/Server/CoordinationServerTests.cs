@@ -361,22 +361,18 @@ public sealed class CoordinationServerTests
     {
         await using TcpWorld world = TcpWorld.Start();
         await using RawClient client = await RawClient.DialAsync(world.Server.EndPoint);
-        ConnectResponse ours = default;
-        await using (CoordinationClient first = await world.ConnectAsync())
-        {
-            await first.CreateAsync("/a");
-            await first.CreateAsync("/b");
-            SessionTicket ticket = first.Session.Ticket;
-            await first.DetachAsync(); // Otherwise it takes its session back.
-            ConnectAnswerFrame taken = await client.GreetAsync(
-                new ConnectFrame(new ConnectRequest(ticket.Id, ticket.Password, 5_000, default, false)));
-            ours = taken.Response;
-            Assert.Equal(ticket.Id, ours.Session);
+        await using CoordinationClient first = await world.ConnectAsync();
+        await first.CreateAsync("/a");
+        await first.CreateAsync("/b");
+        SessionTicket ticket = first.Session.Ticket;
+        await first.DetachAsync(); // Otherwise it takes its session back.
+        ConnectAnswerFrame taken = await client.GreetAsync(
+            new ConnectFrame(new ConnectRequest(ticket.Id, ticket.Password, 5_000, default, false)));
+        Assert.Equal(ticket.Id, taken.Response.Session);
 
-            await client.RequestAsync(1, new DeleteRequest("/a", -1));
+        await client.RequestAsync(1, new DeleteRequest("/a", -1));
 
-            Assert.Equal(ErrorCode.Ok, (await client.ReadHeaderAsync()).Code);
-        }
+        Assert.Equal(ErrorCode.Ok, (await client.ReadHeaderAsync()).Code);
     }
 
     [Fact]

@@ -133,10 +133,15 @@ public sealed class CrushMapEditor
 
     /// <summary>
     /// Merges buckets that an old map keeps apart for one kind of device into the usual buckets. Rules that start from
-    /// the old buckets then start from the devices of that class. No data moves.
+    /// the old buckets then start from the devices of that class.
     /// </summary>
     /// <remarks>
     /// It corresponds to <c>crushtool --reclassify-bucket</c>. Name all buckets that belong together in one call.
+    /// <para>
+    /// As there, the items take the algorithm and the order of the usual buckets. With straw2 the order decides only a
+    /// tie between two items of equal weight, so about one input in 65,536 moves for each such pair that changes
+    /// places. With other algorithms more may move. <see cref="Movement"/> counts them.
+    /// </para>
     /// </remarks>
     /// <exception cref="CrushEditException">The change was refused; the map is unchanged.</exception>
     public CrushMapEditor ReclassifyBuckets(params ReadOnlySpan<LegacyTree> trees)

@@ -6,7 +6,7 @@ namespace Coordination.Interop.Tests.Crush;
 
 /// <summary>
 /// Maps from before device classes, changed by <c>crushtool --reclassify</c> and by us: but for ids that decide nothing
-/// the maps are the same, and crushtool finds no input that ours places otherwise than the old map.
+/// the maps are the same, and crushtool finds no input that ours places otherwise than its own.
 /// </summary>
 public sealed class ReclassifyDifferentialTests
 {
@@ -17,7 +17,7 @@ public sealed class ReclassifyDifferentialTests
         DirectoryInfo folder = Directory.CreateTempSubdirectory("reclassify");
         try
         {
-            foreach (int seed in Counterpart.Seeds("old CRUSH maps and crushtool", 10))
+            foreach (int seed in Counterpart.Seeds("old CRUSH maps and crushtool", 10).Append(LegacyMap.SeedOfTie))
                 await CompareAsync(folder.FullName, seed);
         }
         finally
@@ -43,7 +43,7 @@ public sealed class ReclassifyDifferentialTests
 
         Assert.True(ourCode == 0, $"seed {seed}: {weSay}");
         Assert.Equal(await DescribeAsync(theirs), await DescribeAsync(ours));
-        (_, string compared) = await CephTool.RunAsync(CephTool.CrushTool, folder, ["-i", before, "--compare", ours]);
+        (_, string compared) = await CephTool.RunAsync(CephTool.CrushTool, folder, ["-i", theirs, "--compare", ours]);
         Assert.True(compared.Contains("maps appear equivalent", StringComparison.Ordinal), $"seed {seed}: {compared}");
     }
 

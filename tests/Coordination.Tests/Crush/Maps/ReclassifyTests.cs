@@ -10,22 +10,31 @@ public sealed class ReclassifyTests
     private static readonly int Inputs = TestScale.Factor > 1 ? 512 : 128;
 
     [Property(MaxTest = 50, EndSize = 1 << 20)]
-    public void No_data_moves_where_both_hierarchies_have_the_same_levels(int seed)
+    public void Old_buckets_live_on_as_shadows_and_no_data_moves_while_their_order_stays(int seed)
     {
         CrushMap before = CrushText.Compile(LegacyMap.FromSeed(seed));
 
-        CrushMap after = before.Edit().SetSubtreeClass("default", "hdd").ReclassifyRoot("default", "hdd")
-            .ReclassifyBuckets(new("%-ssd", "ssd", "default"), new("ssd", "ssd", "default")).ToMap();
+        CrushMap after = Reclassify(before);
 
         Bucket root = Assert.Single(after.Roots(), root => !after.IsShadow(root));
         Assert.Equal("default", after.ItemNames[root.Id]);
         Assert.Contains("take default class ssd", CrushText.Decompile(after), StringComparison.Ordinal);
-        for (int rule = 0; rule < before.MaxRules; rule++)
-        {
-            Movement movement = Movement.Between(
-                new CrushMapper(before, rule), new CrushMapper(after, rule), first: 0, count: Inputs);
-            Assert.Equal(0, movement.InputsChanged);
-        }
+        Assert.All(before.Buckets, old => Assert.Equal(ItemsOf(before, old).Order(), ItemsOf(after, old).Order()));
+        Assert.Equal(0, CountMoved(before, after, LegacyMap.DiskRule, Inputs));
+        if (before.Buckets.All(old => ItemsOf(before, old).SequenceEqual(ItemsOf(after, old))))
+            Assert.Equal(0, CountMoved(before, after, LegacyMap.SsdRule, Inputs));
+    }
+
+    // crushtool moves the same input: see ReclassifyDifferentialTests.
+    [Fact]
+    public void An_input_moves_if_it_ties_between_two_hosts_that_change_places()
+    {
+        CrushMap before = CrushText.Compile(LegacyMap.FromSeed(LegacyMap.SeedOfTie));
+
+        CrushMap after = Reclassify(before);
+
+        Assert.Contains(before.Buckets, old => !ItemsOf(before, old).SequenceEqual(ItemsOf(after, old)));
+        Assert.Equal(1, CountMoved(before, after, LegacyMap.SsdRule, inputs: 512));
     }
 
     [Fact]
@@ -105,4 +114,18 @@ public sealed class ReclassifyTests
 
         Assert.Equal((expected is not null, expected), (matches, usual));
     }
+
+    private static CrushMap Reclassify(CrushMap map) =>
+        map.Edit().SetSubtreeClass("default", "hdd").ReclassifyRoot("default", "hdd")
+            .ReclassifyBuckets(new("%-ssd", "ssd", "default"), new("ssd", "ssd", "default")).ToMap();
+
+    /// <summary>The items with a weight in the bucket of a map that has the id of an old bucket.</summary>
+    private static IEnumerable<(int Item, uint Weight)> ItemsOf(CrushMap map, Bucket old)
+    {
+        Bucket bucket = map.Buckets.Single(bucket => bucket.Id == old.Id);
+        return bucket.Items.ToArray().Zip(bucket.ItemWeights.ToArray()).Where(item => item.Second > 0);
+    }
+
+    private static long CountMoved(CrushMap before, CrushMap after, int rule, int inputs) =>
+        Movement.Between(new CrushMapper(before, rule), new CrushMapper(after, rule), first: 0, inputs).InputsChanged;
 }

@@ -9,6 +9,12 @@ namespace Coordination.Tests.Crush.Random;
 /// </summary>
 internal static class LegacyMap
 {
+    public const int DiskRule = 0;
+    public const int SsdRule = 1;
+
+    /// <summary>A map in which two hosts draw the same straw for one of the first 512 inputs.</summary>
+    public const int SeedOfTie = 209201;
+
     private const int MostHosts = 8;
 
     /// <summary>What <c>crushtool --reclassify</c> is told to turn it into one with classes.</summary>

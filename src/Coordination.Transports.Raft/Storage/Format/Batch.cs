@@ -18,9 +18,11 @@ internal static class Batch
     /// <summary>The size of the batch that ends a segment, in bytes. Every segment keeps room for it.</summary>
     public const int EndBytes = 32;
 
+    /// <summary>The offset of the first byte that the checksum covers.</summary>
+    public const int CheckedFrom = 12;
+
     private const uint Magic = 0x48435442; // "BTCH"
     private const int ChecksumAt = 8;
-    private const int CheckedFrom = 12;
 
     /// <summary>Rounds a length up to 8 bytes, because every batch begins at a multiple of 8.</summary>
     public static int Align(int length) => (length + 7) & ~7;
@@ -47,10 +49,15 @@ internal static class Batch
     }
 
     /// <summary>Whether a complete batch begins at an offset, and its length.</summary>
-    public static bool IsValid(ReadOnlySpan<byte> segment, int offset, ulong nonce, out int length)
+    public static bool IsValid(ReadOnlySpan<byte> segment, int offset, ulong nonce, out int length) =>
+        HasFrame(segment[offset..], nonce, out length)
+        && (ErrorOf(segment.Slice(offset, length), nonce, offset) == 0
+            || PlantedBugs.IsOn(PlantedStorageBugs.TakesTornBatches));
+
+    /// <summary>Whether the rest of a segment begins with the magic and a possible length.</summary>
+    public static bool HasFrame(ReadOnlySpan<byte> rest, ulong nonce, out int length)
     {
         length = 0;
-        ReadOnlySpan<byte> rest = segment[offset..];
         if (rest.Length < HeaderBytes || BinaryPrimitives.ReadUInt32LittleEndian(rest) != MagicOf(nonce))
             return false;
         uint claimed = BinaryPrimitives.ReadUInt32LittleEndian(rest[4..]);
@@ -58,10 +65,12 @@ internal static class Batch
             return false;
 
         length = (int)claimed;
-        return BinaryPrimitives.ReadUInt32LittleEndian(rest[ChecksumAt..])
-            == Checksum.At(nonce, offset, rest[CheckedFrom..length])
-            || PlantedBugs.IsOn(PlantedStorageBugs.TakesTornBatches);
+        return true;
     }
+
+    /// <summary>The bits in which the checksum of a batch differs from that in its header; 0 if none.</summary>
+    public static uint ErrorOf(ReadOnlySpan<byte> batch, ulong nonce, long offset) =>
+        BinaryPrimitives.ReadUInt32LittleEndian(batch[ChecksumAt..]) ^ Checksum.At(nonce, offset, batch[CheckedFrom..]);
 
     /// <summary>The length of a batch that is known to be valid.</summary>
     public static int LengthOf(ReadOnlySpan<byte> batch) => BinaryPrimitives.ReadInt32LittleEndian(batch[4..]);

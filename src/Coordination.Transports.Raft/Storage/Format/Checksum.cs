@@ -6,6 +6,8 @@ namespace Coordination.Transports.Raft.Storage;
 /// <summary>CRC32C, computed by the processor's instruction.</summary>
 internal static class Checksum
 {
+    private const uint Polynomial = 0x82F63B78; // Castagnoli's, with its bits reversed (RFC 3720 §12.1).
+
     public static uint Of(ReadOnlySpan<byte> bytes) => SnapshotFormat.Crc32C(bytes);
 
     /// <summary>
@@ -15,5 +17,24 @@ internal static class Checksum
     {
         uint seed = BitOperations.Crc32C(BitOperations.Crc32C(uint.MaxValue, nonce), (ulong)offset);
         return SnapshotFormat.Crc32C(bytes, seed);
+    }
+
+    /// <summary>
+    /// Finds the byte in which one flipped bit changes a checksum in a given way; -1 if there is none. A CRC is linear,
+    /// so the change depends only on the bit's distance from the end.
+    /// </summary>
+    /// <param name="error">The bits in which the checksum has changed.</param>
+    /// <param name="length">The number of checked bytes.</param>
+    public static int FindFlippedByte(uint error, int length)
+    {
+        uint change = 1;
+        for (long bit = (8L * length) - 1; bit >= 0; bit--)
+        {
+            change = (change >> 1) ^ ((change & 1) * Polynomial);
+            if (change == error)
+                return (int)(bit / 8);
+        }
+
+        return -1;
     }
 }

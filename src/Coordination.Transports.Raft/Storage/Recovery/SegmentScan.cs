@@ -53,7 +53,12 @@ internal sealed class SegmentScan
     public TailVerdict Judge(long durableBatch, bool hasLaterSegment)
     {
         bool isEmpty = IsEnded || !Bytes.AsSpan(End).ContainsAnyExcept((byte)0);
-        return Tail.Judge(durableBatch > LastBatch, hasLaterSegment, isEmpty, !isEmpty && HasLaterBatch());
+        return Tail.Judge(
+            isMarked: durableBatch > LastBatch,
+            hasLaterSegment,
+            isEmpty,
+            hasLaterBatch: !isEmpty && HasLaterBatch(),
+            hasFlippedBit: !isEmpty && FlippedBit.IsIn(Bytes, End, Header.Nonce));
     }
 
     /// <summary>

@@ -15,13 +15,16 @@ internal static class Tail
     /// <param name="hasLaterSegment">Whether the log continues in another segment.</param>
     /// <param name="isEmpty">Whether only zeros follow.</param>
     /// <param name="hasLaterBatch">Whether a valid batch with a higher number follows.</param>
-    public static TailVerdict Judge(bool isMarked, bool hasLaterSegment, bool isEmpty, bool hasLaterBatch) =>
-        (isMarked, hasLaterSegment, isEmpty, hasLaterBatch) switch
+    /// <param name="hasFlippedBit">Whether the batch is complete, and wrong in one bit.</param>
+    public static TailVerdict Judge(
+        bool isMarked, bool hasLaterSegment, bool isEmpty, bool hasLaterBatch, bool hasFlippedBit) =>
+        (isMarked, hasLaterSegment, isEmpty, hasLaterBatch, hasFlippedBit) switch
         {
-            (true, _, _, _) => TailVerdict.Damaged,
-            (_, true, _, _) => TailVerdict.Damaged,
-            (_, _, true, _) => TailVerdict.Clean,
-            (_, _, _, true) when !PlantedBugs.IsOn(PlantedStorageBugs.CutsDamage) => TailVerdict.Damaged,
+            (true, _, _, _, _) => TailVerdict.Damaged,
+            (_, true, _, _, _) => TailVerdict.Damaged,
+            (_, _, true, _, _) => TailVerdict.Clean,
+            (_, _, _, true, _) when !PlantedBugs.IsOn(PlantedStorageBugs.CutsDamage) => TailVerdict.Damaged,
+            (_, _, _, _, true) => TailVerdict.Damaged,
             _ => TailVerdict.Torn,
         };
 }

@@ -1,0 +1,61 @@
+namespace Coordination.Transports.Raft.Storage;
+
+/// <summary>
+/// Recognizes a batch that was written whole and has changed in one bit since. After a power cut the mark may lag
+/// behind. Then nothing else distinguishes such a last batch from an incomplete one.
+/// <para>
+/// An incomplete write leaves zeros: in whole sectors, or from some byte to the end. A flipped bit leaves a checksum
+/// that differs in a way that names the bit. Greater damage names no bit, and still looks like an incomplete write.
+/// </para>
+/// </summary>
+internal static class FlippedBit
+{
+    private const int SectorBytes = 512;
+
+    /// <summary>Whether the invalid batch at an offset is complete, and would be valid with one other bit.</summary>
+    public static bool IsIn(ReadOnlySpan<byte> segment, int offset, ulong nonce)
+    {
+        if (segment.Length - offset < Batch.HeaderBytes)
+            return false;
+        return IsInHeader(segment, offset, nonce)
+            || (Batch.HasFrame(segment[offset..], nonce, out int length)
+                && IsInRecords(segment.Slice(offset, length), offset, nonce));
+    }
+
+    // The checksum covers neither itself nor the fields before it. So each of their bits is tried.
+    private static bool IsInHeader(ReadOnlySpan<byte> segment, int offset, ulong nonce)
+    {
+        byte[] copy = segment.ToArray();
+        for (int bit = 0; bit < 8 * Batch.CheckedFrom; bit++)
+        {
+            copy[offset + (bit / 8)] ^= (byte)(1 << (bit % 8));
+            if (Batch.IsValid(copy, offset, nonce, out _))
+                return true;
+            copy[offset + (bit / 8)] = segment[offset + (bit / 8)];
+        }
+
+        return false;
+    }
+
+    private static bool IsInRecords(ReadOnlySpan<byte> batch, int offset, ulong nonce)
+    {
+        // The checksum of an incomplete batch of 1 MiB names a bit by chance in one of 500 cases.
+        if (HasBlankSector(batch, offset))
+            return false;
+        int flipped = Checksum.FindFlippedByte(Batch.ErrorOf(batch, nonce, offset), batch.Length - Batch.CheckedFrom);
+
+        // If only zeros follow, the write may have ended before a last byte with a single bit.
+        return flipped >= 0 && batch[(Batch.CheckedFrom + flipped)..].ContainsAnyExcept((byte)0);
+    }
+
+    private static bool HasBlankSector(ReadOnlySpan<byte> batch, int offset)
+    {
+        for (int at = -offset & (SectorBytes - 1); at + SectorBytes <= batch.Length; at += SectorBytes)
+        {
+            if (!batch.Slice(at, SectorBytes).ContainsAnyExcept((byte)0))
+                return true;
+        }
+
+        return false;
+    }
+}

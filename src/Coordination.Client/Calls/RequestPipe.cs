@@ -68,6 +68,16 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
         _pending.ContinueAfter(_lastKnown);
     }
 
+    /// <summary>
+    /// The session goes on, and is about to be attached. On a plain or read-only connection the ensemble neither tells
+    /// nor follows the xids, so they are taken up again after one.
+    /// </summary>
+    public void Resume(int lastXid, bool remembersAnswers)
+    {
+        if (remembersAnswers && !_remembersAnswers)
+            ContinueAfter(lastXid);
+    }
+
     /// <summary>An event has come.</summary>
     public void NoteEvent(Zxid zxid)
     {

@@ -24,7 +24,7 @@ internal sealed class DialTerms(SessionSettings settings)
     /// </summary>
     public bool IsFromZero { get; private set; }
 
-    /// <summary>Whether the client needs a server with a quorum, because one was found.</summary>
+    /// <summary>Whether the client needs a server with a quorum, because it found one or takes a session over.</summary>
     public bool NeedsQuorum { get; private set; }
 
     /// <summary>
@@ -38,11 +38,15 @@ internal sealed class DialTerms(SessionSettings settings)
     /// <param name="isInForce">
     /// Whether the client asks for the session in force. Then the server must not be behind.
     /// </param>
-    public void Next(long now, bool isInForce)
+    /// <param name="resumed">A session that is not in force, and that the client would go on with; else null.</param>
+    public void Next(long now, bool isInForce, SessionId? resumed)
     {
         IsFromZero = !isInForce && _refusedSince is { } since
             && now - since >= SessionTimes.ToTimestamps(settings.TimeoutMs, settings.TimestampsPerSecond);
         NeedsQuorum &= _failures < MostFailures;
+
+        // A server without a quorum cannot tell whether another client's session still stands.
+        NeedsQuorum |= resumed is not null && resumed == settings.Resume?.Id;
         if (_isWaiting)
             _unanswered++;
         _isWaiting = true;

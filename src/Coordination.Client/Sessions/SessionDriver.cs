@@ -32,9 +32,6 @@ internal sealed partial class SessionDriver
     // A caller was told that the session in force is overdue and cannot be proven: from then on nothing proves it.
     private bool _wasDenied;
     private int _lastXid;
-
-    // False after a plain or read-only connection: there the ensemble neither tells nor follows the xids.
-    private bool _knowsLastXid;
     private ClientSession _session;
 
     public SessionDriver(
@@ -280,7 +277,7 @@ internal sealed partial class SessionDriver
     private void Prepare()
     {
         SessionGrant grant = _machine.Granted;
-        TakeUpXids(grant);
+        _pipe.ContinueAfter(_lastXid);
         Attach(grant, isReserved: true);
         if (IsEnding)
         {
@@ -311,7 +308,7 @@ internal sealed partial class SessionDriver
         session.MoveValidUntil(_machine.ValidUntil);
         Volatile.Write(ref _session, session);
         if (!_pipe.IsReserved)
-            TakeUpXids(grant);
+            _pipe.ContinueAfter(_lastXid);
         Serve(grant, _pipe.IsReserved ? [] : Attach(grant, isReserved: false));
     }
 
@@ -320,20 +317,12 @@ internal sealed partial class SessionDriver
         SessionGrant grant = _machine.Granted;
         Log.SessionResumed(_logger, grant.Ticket.Id);
         _session.Regrant(grant);
-        if (!_knowsLastXid && grant.RemembersAnswers)
-            TakeUpXids(grant);
-        _knowsLastXid = grant.RemembersAnswers;
+        _pipe.Resume(_lastXid, grant.RemembersAnswers);
         Call[] unanswered = Attach(grant, isReserved: IsEnding);
         if (IsEnding)
             SendClose();
         else
             Serve(grant, unanswered);
-    }
-
-    private void TakeUpXids(in SessionGrant grant)
-    {
-        _pipe.ContinueAfter(_lastXid);
-        _knowsLastXid = grant.RemembersAnswers;
     }
 
     // On a new connection identities go out first, then watches, unanswered requests, and waiting ones.

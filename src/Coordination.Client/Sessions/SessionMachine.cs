@@ -262,7 +262,7 @@ internal sealed class SessionMachine
     {
         Phase = SessionPhase.Dialling;
         _dialledAt = now;
-        _terms.Next(now, isInForce: Session is not null);
+        _terms.Next(now, isInForce: Session is not null, resumed: IsLapsed ? null : _resume?.Id);
         SessionTicket ticket = Session?.Ticket ?? _resume ?? default;
         _outputs.Enqueue(new SessionOutput(
             SessionOutputKind.Dial, _transport, ticket, _terms.IsFromZero, _terms.NeedsQuorum));

@@ -108,7 +108,7 @@ internal sealed class SessionProof
         if (_times.Chain is not { } chain)
             return true;
         _isHolding = true;
-        _isProvenByCommits |= _chain.CommittedUntil >= now + chain.CommitEvery;
+        _isProvenByCommits |= !_isUnproven && _chain.CommittedUntil >= now + chain.CommitEvery;
         Move();
         return _isProvenByCommits;
     }

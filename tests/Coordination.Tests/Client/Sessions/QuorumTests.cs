@@ -31,6 +31,21 @@ public sealed class QuorumTests
     }
 
     [Fact]
+    public void Only_a_server_with_a_quorum_may_hand_over_the_session_of_another_client()
+    {
+        var scripted = new ScriptedClient(static options =>
+            (options.AcceptsReadOnly, options.Resume) = (true, new SessionTicket(new SessionId(7), default)));
+
+        for (int attempt = 0; attempt < 10; attempt++)
+        {
+            ScriptedConnection server = scripted.Server;
+            Assert.Equal((new SessionId(7), false), (server.Asked?.Session, server.Asked?.AcceptsReadOnly));
+            server.Close(CloseReason.Refused);
+            scripted.Clock.PassMs(5_000);
+        }
+    }
+
+    [Fact]
     public void A_read_only_server_will_do_again_when_the_others_are_lost_once_more()
     {
         ScriptedClient scripted = OnReadOnlyServer();

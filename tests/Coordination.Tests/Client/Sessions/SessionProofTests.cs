@@ -38,4 +38,19 @@ public sealed class SessionProofTests
 
         Assert.Equal(61_000 + Plain.ValidFor, _proof.ValidUntil);
     }
+
+    [Fact]
+    public void A_lease_on_a_read_only_server_does_not_bring_those_commits_back()
+    {
+        _proof.Begin(Plain, askedAt: 1_000, isNew: false, isReadOnly: false);
+        _proof.Answered(now: 1_000, sentAt: 1_000, isCommitted: true);
+        _proof.Begin(Full, askedAt: 2_000, isNew: false, isReadOnly: false);
+        _proof.Answered(now: 6_000, sentAt: 6_000, isCommitted: false);
+        _proof.Begin(Plain, askedAt: 6_500, isNew: false, isReadOnly: true);
+        Assert.False(_proof.TryHold(now: 6_500));
+
+        _proof.Begin(Plain, askedAt: 10_000, isNew: false, isReadOnly: false);
+
+        Assert.Equal(10_000 + Plain.ValidFor, _proof.ValidUntil);
+    }
 }

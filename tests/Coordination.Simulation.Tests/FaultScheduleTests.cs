@@ -13,7 +13,7 @@ public sealed partial class FaultScheduleTests
     // second one has had its turn, only the tokens tell.
     private const string TwoAtDuty = "Two hold 'duty' at a time|The fencing token of 'duty' did not grow";
 
-    private static Config Schedules => Config.QuickThrowOnFailure.WithMaxTest(50 * TestScale.Factor);
+    private static Config Schedules => SeededChecks.Quick.WithMaxTest(50 * TestScale.Factor);
 
     [Fact]
     public void Who_asks_its_session_holds_alone_whatever_happens() =>
@@ -24,7 +24,7 @@ public sealed partial class FaultScheduleTests
     public void What_breaks_a_duty_that_nobody_asks_for_is_shrunk_to_what_matters()
     {
         Exception broken = Assert.ThrowsAny<Exception>(() => Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(1_000),
+            SeededChecks.Quick.WithMaxTest(1_000),
             FaultSchedules.Hold(simulation => SharedDuty.RunAsync(simulation, asksItsSession: false))));
 
         Assert.InRange(Fault().Count(ShrunkIn(broken)), 1, 3);
@@ -48,7 +48,7 @@ public sealed partial class FaultScheduleTests
 
     [Fact]
     public void What_was_answered_stays_whatever_befalls_clients_and_replicas() => Check.One(
-        Config.QuickThrowOnFailure.WithMaxTest(5 * TestScale.Factor),
+        SeededChecks.Quick.WithMaxTest(5 * TestScale.Factor),
         FaultSchedules.Hold(
             SteadyWriter.RunAsync, options: new FaultScheduleOptions { Kinds = FaultScheduleOptions.ClusterKinds }));
 
@@ -73,7 +73,7 @@ public sealed partial class FaultScheduleTests
         };
 
         Exception broken = Assert.ThrowsAny<Exception>(() => Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(1_000),
+            SeededChecks.Quick.WithMaxTest(1_000),
             FaultSchedules.Hold(HastyWriter.RunAsync, options: options)));
 
         Assert.InRange(Fault().Count(ShrunkIn(broken)), 1, 3);

@@ -7,7 +7,7 @@ namespace Coordination.Tests.Protocol;
 public sealed class RoundTripTests
 {
     private static Config Config =>
-        Config.QuickThrowOnFailure.WithMaxTest(TestScale.Cases(2_000, quick: 200));
+        SeededChecks.Quick.WithMaxTest(TestScale.Cases(2_000, quick: 200));
 
     [Fact]
     public void Nothing_of_a_request_is_lost_on_the_way() => Prop.ForAll(

@@ -19,7 +19,7 @@ internal static class Cases
 
     public static void Run(int cases, Property property) =>
         Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(TestScale.Cases(cases, quick: (cases + 7) / 8))
+            SeededChecks.Quick.WithMaxTest(TestScale.Cases(cases, quick: (cases + 7) / 8))
                 .WithQuietOnSuccess(true),
             property);
 

@@ -20,7 +20,7 @@ internal static class ScriptSweep
         ulong seed = ulong.TryParse(
             Environment.GetEnvironmentVariable("COORDINATION_SEED"), CultureInfo.InvariantCulture, out ulong given)
             ? given
-            : (ulong)Random.Shared.NextInt64();
+            : FreshSeeds.OfCommit;
         TestLog.Print($"{what}: {scaled} scripts of seed {seed}.");
         Check.One(
             Config.QuickThrowOnFailure.WithMaxTest(scaled).WithReplay(new Replay(new Rnd(seed), size: null)),

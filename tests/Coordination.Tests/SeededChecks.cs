@@ -1,0 +1,14 @@
+using FsCheck;
+
+namespace Coordination;
+
+/// <summary>
+/// Settings of FsCheck that draw the cases from <see cref="FreshSeeds.OfCommit"/>. So each commit gets new cases, and a
+/// run that has failed for a commit fails again.
+/// </summary>
+internal static class SeededChecks
+{
+    public static Rnd Seed => new(FreshSeeds.OfCommit);
+
+    public static Config Quick => Config.QuickThrowOnFailure.WithReplay(new Replay(Seed, size: null));
+}

@@ -33,7 +33,7 @@ internal sealed class RaftLog
     {
         Start = start;
         Commit = Applied = start.Index;
-        _entries = new Entry[Math.Max(4, entries.Length)];
+        _entries = new Entry[entries.Length + 4]; // The first entries of a term must not cost a copy of a long log.
         foreach (Entry entry in entries)
             Append(entry);
     }

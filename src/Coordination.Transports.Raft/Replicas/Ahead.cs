@@ -24,15 +24,20 @@ internal sealed class Ahead<
     /// <summary>The result of the work. The caller waits for it, or does the work itself.</summary>
     public T Result => _work.Value;
 
-    void IThreadPoolWorkItem.Execute()
+    /// <summary>Gets <see cref="Result"/>. Returns false if the work has thrown an exception.</summary>
+    public bool TryGet([MaybeNullWhen(false)] out T result)
     {
         try
         {
-            _ = _work.Value;
+            result = _work.Value;
+            return true;
         }
         catch (Exception)
         {
-            // Result throws it again.
+            result = default; // Result throws it again.
+            return false;
         }
     }
+
+    void IThreadPoolWorkItem.Execute() => TryGet(out _);
 }

@@ -10,8 +10,7 @@ internal static class FirstCore
         RaftReplicaOptions options, ReplicaIdentity own, RestoredTree restored, RecoveredLog recovered, Random random)
     {
         bool isAlone = options.Peers.Count == 0;
-        if (isAlone)
-            recovered = recovered.Behind(restored.Header.Position);
+        LogPosition start = isAlone ? restored.Header.Position : recovered.Start;
         var config = new RaftConfig
         {
             Id = options.Replica,
@@ -27,8 +26,8 @@ internal static class FirstCore
             recovered.HardState,
             restored.Header.Position,
             recovered.Last.Index > 0 && restored.Header.Position.Index == 0 ? null : restored.Header.Members,
-            recovered.OlderSnapshot,
-            recovered.Entries);
+            start,
+            recovered.After(start));
         return new RaftCore(config, state, (ulong)random.NextInt64());
     }
 }

@@ -10,26 +10,44 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </summary>
 internal sealed class NewestSnapshot
 {
+    private readonly DataDirectory _directory;
     private readonly LogPosition _position;
     private readonly Ahead<(RestoredTree? Tree, string? Fault)> _loaded;
 
-    private NewestSnapshot(SnapshotFiles files, LogPosition position, IWorkScheduler background)
+    private NewestSnapshot(DataDirectory directory, LogPosition position)
     {
-        _position = position;
+        (_directory, _position) = (directory, position);
+        IWorkScheduler? background = directory.Options.Background;
         _loaded = new Ahead<(RestoredTree?, string?)>(background, () =>
         {
-            using IStorageFile? file = files.Open(position);
+            using IStorageFile? file = directory.Snapshots.Open(position);
             string? fault = "it is gone.";
             RestoredTree? tree = file is null ? null : RestoredTree.TryLoad(file, position, out fault, background);
             return (tree, fault);
         });
     }
 
-    /// <summary>Begins to load, if there are a snapshot and a background scheduler. Otherwise returns null.</summary>
+    /// <summary>Begins to load, in the background if there is a scheduler. Returns null without a snapshot.</summary>
     public static NewestSnapshot? Begin(DataDirectory directory) =>
-        directory.Options.Background is { } background && directory.Snapshots.List() is [var position, ..]
-            ? new NewestSnapshot(directory.Snapshots, position, background)
-            : null;
+        directory.Snapshots.List() is [var position, ..] ? new NewestSnapshot(directory, position) : null;
+
+    /// <summary>
+    /// Opens the log. Up to half of it lies before this snapshot. Only a start from the older snapshot needs that part,
+    /// so it is read only if this one cannot be used.
+    /// </summary>
+    /// <param name="entriesKept">The number of entries before the snapshot that other replicas may need.</param>
+    /// <param name="recovered">The content of the log.</param>
+    public WriteAheadLog OpenLog(int entriesKept, out RecoveredLog recovered)
+    {
+        WriteAheadLog log = WriteAheadLog.Open(_directory, out recovered, _position.Index - entriesKept);
+        if (recovered.Holds(_position) && IsWhole())
+            return log;
+
+        log.Dispose();
+        log = WriteAheadLog.Open(_directory, out RecoveredLog whole);
+        recovered = whole with { Warning = recovered.Warning }; // The first opening has dropped a torn batch.
+        return log;
+    }
 
     /// <summary>
     /// Returns the result of <see cref="RestoredTree.TryLoad"/> for the snapshot at a position. Returns false if
@@ -40,4 +58,6 @@ internal sealed class NewestSnapshot
         (tree, fault) = position == _position ? _loaded.Result : default;
         return position == _position;
     }
+
+    private bool IsWhole() => _loaded.TryGet(out (RestoredTree? Tree, string?) loaded) && loaded.Tree is not null;
 }

@@ -192,7 +192,10 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         ReplicaIdentity own = _directory.Identity;
         RecoveredLog? recovered = null;
         if (own.HasJoined)
-            _log = WriteAheadLog.Open(_directory, out recovered);
+        {
+            _log = newest?.OpenLog(IsAlone ? 0 : _options.Snapshots.EntriesKept, out recovered)
+                ?? WriteAheadLog.Open(_directory, out recovered);
+        }
 
         if (recovered is { Last.Index: > 0 })
         {

@@ -19,8 +19,8 @@ internal sealed class Snapshots(
     Random random)
 {
     // At the start, clients wait until the log and the first entry of the leader's term are applied. A snapshot would
-    // slow that down. So it is taken at the next entry, unless the log is twice as long as it should be.
-    private const int PatienceAtStart = 2;
+    // slow that down. So it is taken at the next entry, unless the log is longer than a full load leaves it.
+    private const int PatienceAtStart = 8;
 
     // Under full load the next snapshot is due while one is still being written. The writing keeps its pace until the
     // log has grown by this multiple of the limit. Then it goes on at full speed, as the log must not grow further.

@@ -4,30 +4,27 @@ namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>The content of a log when it was opened. All of it is durable.</summary>
 /// <param name="HardState">The last hard state.</param>
-/// <param name="OlderSnapshot">
-/// The older of the two kept snapshots; 0 if there is none. The entries begin after it.
+/// <param name="Start">
+/// The position before the entries: the older of the two kept snapshots, or 0 if there is none. It is a later one if
+/// the first entries were not needed.
 /// </param>
 /// <param name="Snapshot">The newest snapshot that the log knows; 0 if there is none.</param>
-/// <param name="Entries">All entries after the older snapshot, without a gap.</param>
+/// <param name="Entries">All entries after the start, without a gap.</param>
 /// <param name="Warning">A warning about an incomplete batch that was left out; null if there was none.</param>
 internal sealed record RecoveredLog(
-    HardState HardState, LogPosition OlderSnapshot, LogPosition Snapshot, Entry[] Entries, string? Warning)
+    HardState HardState, LogPosition Start, LogPosition Snapshot, Entry[] Entries, string? Warning)
 {
     /// <summary>The last position of the log.</summary>
-    public LogPosition Last => Entries.Length > 0 ? Entries[^1].Position : OlderSnapshot;
+    public LogPosition Last => Entries.Length > 0 ? Entries[^1].Position : Start;
 
     /// <summary>Whether the log has a position, so that its entries continue a snapshot at this position.</summary>
     public bool Holds(LogPosition position)
     {
-        long place = position.Index - OlderSnapshot.Index - 1;
-        return position == OlderSnapshot
+        long place = position.Index - Start.Index - 1;
+        return position == Start
             || (place >= 0 && place < Entries.Length && Entries[place].Term == position.Term);
     }
 
-    /// <summary>The log without the entries that a snapshot has. The log must hold the snapshot's position.</summary>
-    public RecoveredLog Behind(LogPosition snapshot)
-    {
-        int covered = (int)(snapshot.Index - OlderSnapshot.Index);
-        return covered == 0 ? this : this with { OlderSnapshot = snapshot, Entries = Entries[covered..] };
-    }
+    /// <summary>The entries after a position that the log holds.</summary>
+    public ReadOnlyMemory<Entry> After(LogPosition position) => Entries.AsMemory((int)(position.Index - Start.Index));
 }

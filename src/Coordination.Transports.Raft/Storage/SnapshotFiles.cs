@@ -71,7 +71,7 @@ internal sealed class SnapshotFiles(IStorage storage)
             leftOut?.Invoke(fault);
         }
 
-        if (loaded.Index > 0 || log.OlderSnapshot.Index == 0)
+        if (loaded.Index > 0 || log.Start.Index == 0)
         {
             damaged.ForEach(SetAside);
             return loaded;
@@ -79,7 +79,7 @@ internal sealed class SnapshotFiles(IStorage storage)
 
         throw new StorageException(StorageFault.Damaged,
             $"{storage.Locate(Directory)} holds no complete snapshot, and the log begins after that of entry "
-            + $"{log.OlderSnapshot.Index}. {first}".TrimEnd());
+            + $"{log.Start.Index}. {first}".TrimEnd());
     }
 
     /// <summary>Returns a sentence with the file of a snapshot and its fault.</summary>

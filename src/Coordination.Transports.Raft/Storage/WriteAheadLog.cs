@@ -58,7 +58,10 @@ internal sealed class WriteAheadLog : IDisposable
     public StorageException? Breakage => _preparer.Breakage;
 
     /// <summary>Opens the log of a member, and makes its content durable.</summary>
-    public static WriteAheadLog Open(DataDirectory directory, out RecoveredLog recovered)
+    /// <param name="directory">The directory of the log.</param>
+    /// <param name="recovered">The content.</param>
+    /// <param name="firstNeeded">The content may begin at this entry, because the caller has a snapshot.</param>
+    public static WriteAheadLog Open(DataDirectory directory, out RecoveredLog recovered, long firstNeeded = 0)
     {
         DurableMark mark = DurableMark.Open(directory.Storage);
         var preparer = new SegmentPreparer(directory);
@@ -66,7 +69,7 @@ internal sealed class WriteAheadLog : IDisposable
         {
             if (!directory.Identity.HasJoined)
                 throw new InvalidOperationException("The replica has not joined a cluster, so it has no log.");
-            LogRecovery recovery = LogRecovery.Read(directory, mark.Batch);
+            LogRecovery recovery = LogRecovery.Read(directory, mark.Batch, firstNeeded);
             var log = new WriteAheadLog(directory, mark, preparer, recovery);
             recovered = recovery.ToLog();
             return log;

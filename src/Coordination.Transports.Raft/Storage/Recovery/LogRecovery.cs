@@ -5,17 +5,23 @@ namespace Coordination.Transports.Raft.Storage;
 /// <summary>Reads a log, and refuses one that has lost durable data. It does not change the disk.</summary>
 internal sealed class LogRecovery
 {
+    // An installed snapshot skips any number of entries, so the headers may promise more than there are.
+    private const int MostExpected = 2_000_000;
+
     private readonly IStorage _storage;
     private readonly LogReplay _replay;
     private readonly long _durableBatch;
 
-    private LogRecovery(DataDirectory directory, List<SegmentHeader> segments, long durableBatch)
+    private LogRecovery(DataDirectory directory, List<SegmentHeader> segments, long durableBatch, long firstNeeded)
     {
         _storage = directory.Storage;
-        _replay = new LogReplay(segments[0].State);
+        int first = Math.Max(0, segments.FindLastIndex(segment => segment.State.Last.Index < firstNeeded));
+        _replay = new LogReplay(segments[first].State);
+        long known = Math.Clamp(segments[^1].State.Last.Index - segments[first].State.Last.Index, 0, MostExpected);
+        _replay.Entries.Capacity = (int)(known + (known / 4)); // To grow it would cost a copy, and fresh memory.
         _durableBatch = durableBatch;
         Segments = segments;
-        Newest = ReadOlder();
+        Newest = ReadOlder(first);
         IsTorn = Judge(Newest, hasLaterSegment: false) == TailVerdict.Torn;
 
         // The entries refer to this copy, which is also written to the disk.
@@ -42,18 +48,22 @@ internal sealed class LogRecovery
 
     /// <param name="directory">The directory of the log.</param>
     /// <param name="durableBatch">The last batch that the mark knows to be durable.</param>
-    public static LogRecovery Read(DataDirectory directory, long durableBatch)
+    /// <param name="firstNeeded">The segments that end before this entry are not read.</param>
+    public static LogRecovery Read(DataDirectory directory, long durableBatch, long firstNeeded)
     {
         SegmentChain chain = SegmentChain.Find(directory);
-        var recovery = new LogRecovery(directory, chain.Segments, durableBatch);
-        return recovery._replay.FirstIndex <= recovery.State.OlderSnapshot.Index + 1 ? recovery : throw chain.Gap;
+        var recovery = new LogRecovery(directory, chain.Segments, durableBatch, firstNeeded);
+        long first = Math.Min(chain.Segments[0].State.Last.Index + 1, recovery._replay.FirstIndex);
+        return first <= recovery.State.OlderSnapshot.Index + 1 ? recovery : throw chain.Gap;
     }
 
     public RecoveredLog ToLog()
     {
-        LogPosition older = State.OlderSnapshot;
         List<Entry> entries = _replay.Entries;
-        int covered = (int)(older.Index + 1 - _replay.FirstIndex);
+        LogPosition start = State.OlderSnapshot;
+        if (_replay.FirstIndex > start.Index + 1) // Segments were left out.
+            start = entries.Count > 0 ? entries[0].Position : State.Last;
+        int covered = (int)(start.Index + 1 - _replay.FirstIndex);
         HardState hardState = State.HardState;
 
         // The commit index is written along with entries. So it may lag behind a snapshot. It may also be ahead of the
@@ -65,16 +75,16 @@ internal sealed class LogRecovery
             hardState = new HardState(State.Last.Term, Vote: 0, commit);
         return new RecoveredLog(
             hardState with { Commit = commit },
-            older,
+            start,
             State.NewerSnapshot,
             [.. entries.Skip(covered)],
             IsTorn ? $"{Newest.Path} ends at offset {Newest.End} in a batch that was never finished." : null);
     }
 
-    private SegmentScan ReadOlder()
+    private SegmentScan ReadOlder(int first)
     {
-        SegmentScan segment = SegmentScan.Read(_storage, Segments[0]);
-        foreach (SegmentHeader next in Segments.Skip(1))
+        SegmentScan segment = SegmentScan.Read(_storage, Segments[first]);
+        foreach (SegmentHeader next in Segments.Skip(first + 1))
         {
             if (!segment.IsEnded)
                 Judge(segment, hasLaterSegment: true);

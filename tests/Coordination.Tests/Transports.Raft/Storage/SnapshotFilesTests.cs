@@ -164,14 +164,9 @@ public sealed class SnapshotFilesTests
     {
         (_, RecoveredLog log) = Fill(Three, Six);
 
-        RecoveredLog behindSix = log.Behind(Six);
-        RecoveredLog behindNine = log.Behind(Nine);
-
-        Assert.Equal(new long[] { 7, 8, 9 }, behindSix.Entries.Select(entry => entry.Index));
-        Assert.Equal((Six, Nine), (behindSix.OlderSnapshot, behindSix.Last));
-        Assert.Empty(behindNine.Entries);
-        Assert.Equal(Nine, behindNine.Last);
-        Assert.Same(log, log.Behind(Three));
+        Assert.Equal(new long[] { 7, 8, 9 }, log.After(Six).ToArray().Select(entry => entry.Index));
+        Assert.True(log.After(Nine).IsEmpty);
+        Assert.Equal(log.Entries.Length, log.After(Three).Length);
     }
 
     [Fact]

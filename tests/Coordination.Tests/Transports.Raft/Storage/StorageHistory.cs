@@ -73,6 +73,20 @@ internal sealed class StorageHistory
         // The snapshot is durable before the log speaks of it, and one of which it does not speak is as good.
         LogPosition loaded = directory.Snapshots.Load(recovered, FindFault);
         Assert.InRange(loaded.Index, recovered.Snapshot.Index, recovered.Last.Index);
+        CheckWithoutFirst(recovered, firstNeeded: loaded.Index);
+    }
+
+    /// <summary>An opening that leaves out the first segments must find the same end of the log.</summary>
+    private void CheckWithoutFirst(RecoveredLog whole, long firstNeeded)
+    {
+        using DataDirectory directory = StorageWorld.OpenMember(Disk.Copy());
+        using WriteAheadLog log = WriteAheadLog.Open(directory, out RecoveredLog part, firstNeeded);
+
+        Assert.InRange(part.Start.Index, whole.Start.Index, firstNeeded);
+        Assert.True(whole.Holds(part.Start));
+        Assert.Equal(
+            StorageWorld.Describe(whole with { Start = part.Start, Entries = whole.After(part.Start).ToArray() }),
+            StorageWorld.Describe(part));
     }
 
     private static string? FindFault(LogPosition position, IStorageFile file)

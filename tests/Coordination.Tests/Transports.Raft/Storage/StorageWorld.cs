@@ -41,7 +41,7 @@ internal static class StorageWorld
 
     /// <summary>All that it says, to be compared.</summary>
     public static string Describe(RecoveredLog log) =>
-        Describe(log.HardState, log.OlderSnapshot, log.Snapshot, log.Entries);
+        Describe(log.HardState, log.Start, log.Snapshot, log.Entries);
 
     public static string Describe(HardState state, LogPosition older, LogPosition newer, IEnumerable<Entry> entries) =>
         $"{state} {older} {newer} "

@@ -103,7 +103,7 @@ public sealed class WriteAheadLogTests
             }
         });
 
-        Assert.Equal(new LogPosition(70, 1), recovered.OlderSnapshot);
+        Assert.Equal(new LogPosition(70, 1), recovered.Start);
         Assert.Equal(new LogPosition(95, 1), recovered.Snapshot);
         Assert.Equal((71, 100), (recovered.Entries[0].Index, recovered.Last.Index));
         Assert.InRange(Files(".log"), 10, 12); // Three entries each.
@@ -119,7 +119,7 @@ public sealed class WriteAheadLogTests
             log.Append(Write(Entries(1001, 1002, term: 8)));
         });
 
-        Assert.Equal(new LogPosition(1000, 7), recovered.OlderSnapshot);
+        Assert.Equal(new LogPosition(1000, 7), recovered.Start);
         Assert.Equal(new LogPosition(1000, 7), recovered.Snapshot);
         Assert.Equal([1001, 1002], recovered.Entries.Select(entry => entry.Index));
     }

@@ -1,0 +1,95 @@
+using Coordination.Raft;
+using Coordination.Testing;
+using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Storage;
+using Coordination.Work;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>A start reads the log before the newest snapshot only if it cannot use that snapshot.</summary>
+public sealed class NewestSnapshotTests
+{
+    private const int Znodes = 200;
+    private const int Torn = 5000;
+
+    [Fact]
+    public Task Damage_to_the_log_before_it_stops_no_start() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        DamageOldestSegment(world);
+
+        Assert.Equal(Znodes, await CountAsync(simulation, world));
+    });
+
+    [Fact]
+    public Task If_it_is_damaged_the_whole_log_is_read() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        DamageNewestSnapshot(world);
+        SimulatedFile last = world.Disk.Files[NamesOf(world, ".log")[^1]];
+        last.Bytes[^1] = 1; // The rest of a write that was never finished.
+
+        Assert.Equal(Znodes, await CountAsync(simulation, world));
+        Assert.Single(world.Log.Lines, line => line.Id == Torn);
+    });
+
+    [Fact]
+    public Task If_both_are_damaged_the_start_is_refused() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        DamageOldestSegment(world);
+        DamageNewestSnapshot(world);
+
+        StorageException refused = Assert.Throws<StorageException>(() => world.Start());
+
+        Assert.StartsWith($"disk:{NamesOf(world, ".log")[0]} is damaged at offset 4096:", refused.Message);
+    });
+
+    [Fact]
+    public Task A_member_keeps_the_entries_that_others_may_need() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        using DataDirectory directory = DataDirectory.Open(world.Disk, 1, new StorageOptions());
+        IReadOnlyList<LogPosition> snapshots = directory.Snapshots.List();
+
+        // Not null: there are snapshots.
+        using WriteAheadLog log = NewestSnapshot.Begin(directory)!.OpenLog(entriesKept: 10, out RecoveredLog recovered);
+
+        Assert.InRange(recovered.Start.Index, snapshots[1].Index + 1, snapshots[0].Index - 10);
+    });
+
+    private static async Task<ReplicaUnderTest> FillAsync(Simulation simulation)
+    {
+        var world = new ReplicaUnderTest(simulation);
+        await using RunningReplica replica = world.Start();
+        await using CoordinationClient client = await ConnectAsync(simulation, replica);
+        await client.CreateAsync("/a");
+        for (int i = 0; i < Znodes; i++)
+            await client.CreateAsync($"/a/{i}", new byte[1_000]);
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+        return world;
+    }
+
+    private static async Task<int> CountAsync(Simulation simulation, ReplicaUnderTest world)
+    {
+        await using RunningReplica replica = world.Start();
+        await using CoordinationClient client = await ConnectAsync(simulation, replica);
+        return (await client.GetChildrenAsync("/a")).Names.Count;
+    }
+
+    private static void DamageOldestSegment(ReplicaUnderTest world) =>
+        world.Disk.Files[NamesOf(world, ".log")[0]].Bytes[SegmentHeader.Size + 20] ^= 1;
+
+    private static void DamageNewestSnapshot(ReplicaUnderTest world) =>
+        world.Disk.Files[NamesOf(world, ".snap")[^1]].Bytes[1_000] ^= 1;
+
+    private static string[] NamesOf(ReplicaUnderTest world, string extension) =>
+        [.. world.Disk.Files.Keys.Where(name => name.EndsWith(extension, StringComparison.Ordinal)).Order()];
+
+    private static ValueTask<CoordinationClient> ConnectAsync(Simulation simulation, RunningReplica replica) =>
+        CoordinationClient.ConnectAsync(new ReplicaTransport(replica.Ensemble), new CoordinationClientOptions
+        {
+            TimeProvider = simulation.TimeProvider,
+            Random = simulation.Random.Fork("client"),
+        });
+}

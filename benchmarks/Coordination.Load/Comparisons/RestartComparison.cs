@@ -58,8 +58,8 @@ internal sealed class RestartComparison(
     private async Task LoadAsync(LoadServer server, ComparisonContext context)
     {
         var plan = new LoadPlan { Operation = LoadOperation.Set, WarmUp = context.WarmUp, Measured = context.Measured };
-        await Generator.PrepareAsync(server.EndPoint, plan);
-        context.Report.Row(name, $"{GeneratorKind.Raw}", server.Name, await RawGenerator.RunAsync(server, plan));
+        LoadResult result = await Generator.RunAsync(GeneratorKind.Raw, server, plan);
+        context.Report.Row(name, $"{GeneratorKind.Raw}", server.Name, result);
     }
 
     private static async Task RequireLastAsync(LoadServer server)

@@ -140,18 +140,10 @@ internal sealed class ClientSocket : Stream, IValueTaskSource<int>, IThreadPoolW
     /// Writes what the socket takes at once. A thread of the library waits for the rest, not one of the pool, because
     /// heartbeats may wait behind this write.
     /// </summary>
-    public override async ValueTask WriteAsync(
-        ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+    public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        buffer = buffer[Send(buffer.Span)..];
-        if (buffer.IsEmpty)
-            return;
-        await default(ToSpareThread);
-        while (!buffer.IsEmpty)
-        {
-            _socket.Poll(Timeout.InfiniteTimeSpan, SelectMode.SelectWrite);
-            buffer = buffer[Send(buffer.Span)..];
-        }
+        int sent = Send(buffer.Span);
+        return sent == buffer.Length ? default : SendLaterAsync(buffer[sent..]);
     }
 
     public override int Read(Span<byte> buffer)
@@ -210,6 +202,15 @@ internal sealed class ClientSocket : Stream, IValueTaskSource<int>, IThreadPoolW
 
         base.Dispose(disposing);
     }
+
+    private ValueTask SendLaterAsync(ReadOnlyMemory<byte> rest) => BlockingWork.RunAsync(() =>
+    {
+        while (!rest.IsEmpty)
+        {
+            _socket.Poll(Timeout.InfiniteTimeSpan, SelectMode.SelectWrite);
+            rest = rest[Send(rest.Span)..];
+        }
+    });
 
     private int Send(ReadOnlySpan<byte> bytes)
     {

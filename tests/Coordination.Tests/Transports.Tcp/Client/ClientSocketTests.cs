@@ -24,10 +24,10 @@ public sealed class ClientSocketTests
         socket.Connect(listener.LocalEndPoint!); // Not null: it is bound.
         var client = new ClientSocket(socket);
         client.EndDialling();
-        ValueTask write = client.WriteAsync(new byte[1_000_000]);
+        Task write = client.WriteAsync(new byte[1_000_000]).AsTask();
 
         await client.DisposeAsync();
 
-        await Assert.ThrowsAnyAsync<Exception>(async () => await write);
+        await Assert.ThrowsAnyAsync<Exception>(() => write);
     }
 }

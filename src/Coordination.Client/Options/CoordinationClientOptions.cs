@@ -31,7 +31,8 @@ public sealed class CoordinationClientOptions
 
     /// <summary>
     /// A session to take over from another client or process. Null, the default, opens a new one. If the session is
-    /// gone, a new one is opened all the same: compare <see cref="ICoordinationSession.Id"/>.
+    /// gone, a new one is opened all the same: compare <see cref="ICoordinationSession.Id"/>. The client waits for a
+    /// server with a quorum, even with <see cref="AcceptsReadOnly"/>.
     /// </summary>
     public SessionTicket? Resume { get; set; }
 

@@ -32,15 +32,15 @@ internal sealed class NewestSnapshot
         directory.Snapshots.List() is [var position, ..] ? new NewestSnapshot(directory, position) : null;
 
     /// <summary>
-    /// Opens the log. Up to half of it lies before this snapshot. Only a start from the older snapshot needs that part,
-    /// so it is read only if this one cannot be used.
+    /// Opens the log. Much of it may lie before this snapshot. Only a start from the older snapshot needs those
+    /// entries, so they are kept only if this one cannot be used.
     /// </summary>
     /// <param name="entriesKept">The number of entries before the snapshot that other replicas may need.</param>
     /// <param name="recovered">The content of the log.</param>
     public WriteAheadLog OpenLog(int entriesKept, out RecoveredLog recovered)
     {
         WriteAheadLog log = WriteAheadLog.Open(_directory, out recovered, _position.Index - entriesKept);
-        if (recovered.Holds(_position) && IsWhole())
+        if (FindFor(recovered) is not null)
             return log;
 
         log.Dispose();
@@ -59,5 +59,7 @@ internal sealed class NewestSnapshot
         return position == _position;
     }
 
-    private bool IsWhole() => _loaded.TryGet(out (RestoredTree? Tree, string?) loaded) && loaded.Tree is not null;
+    /// <summary>Returns the tree if the snapshot is valid and a log continues it; else null.</summary>
+    public RestoredTree? FindFor(RecoveredLog log) =>
+        log.Holds(_position) && _loaded.TryGet(out (RestoredTree? Tree, string?) loaded) ? loaded.Tree : null;
 }

@@ -21,13 +21,14 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
     /// <param name="directory">The directory of the replica.</param>
     /// <param name="log">The recovered log.</param>
     /// <param name="leftOut">Called for each newer snapshot that cannot be used.</param>
-    /// <param name="newest">The newest snapshot, if it is loaded in the background; else null.</param>
+    /// <param name="newest">The newest snapshot, if the replica starts with one; else null.</param>
     /// <param name="told">The members, for a new replica without entries; else null.</param>
     public static RestoredTree Load(
         DataDirectory directory, RecoveredLog log, Action<string> leftOut, NewestSnapshot? newest, Membership? told)
     {
-        RestoredTree? loaded = null;
-        directory.Snapshots.Load(log, Try, leftOut);
+        RestoredTree? loaded = newest?.FindFor(log);
+        if (loaded is null)
+            directory.Snapshots.Load(log, Try, leftOut);
         if (loaded is not null)
             return loaded with { LogEnd = log.Last.Index };
 

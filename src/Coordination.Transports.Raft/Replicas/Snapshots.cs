@@ -19,7 +19,7 @@ internal sealed class Snapshots(
     Random random)
 {
     // At the start, clients wait until the log and the first entry of the leader's term are applied. A snapshot would
-    // slow that down. So it is taken at the next entry, unless the log is longer than a full load leaves it.
+    // slow that down. So it is taken at the next entry, unless the log is longer than it gets under full load.
     private const int PatienceAtStart = 8;
 
     // Under full load the next snapshot is due while one is still being written. The writing keeps its pace until the

@@ -39,7 +39,8 @@ internal static class FlippedBit
 
     private static bool IsInRecords(ReadOnlySpan<byte> batch, int offset, ulong nonce)
     {
-        // The checksum of an incomplete batch of 1 MiB names a bit by chance in one of 500 cases.
+        // The checksum of an incomplete batch of 1 MiB names a bit by chance in one of 500 cases. This leaves that
+        // chance only to a write that ends inside its last sector, which a disk does not do.
         if (HasBlankSector(batch, offset))
             return false;
         int flipped = Checksum.FindFlippedByte(Batch.ErrorOf(batch, nonce, offset), batch.Length - Batch.CheckedFrom);
@@ -50,9 +51,9 @@ internal static class FlippedBit
 
     private static bool HasBlankSector(ReadOnlySpan<byte> batch, int offset)
     {
-        for (int at = -offset & (SectorBytes - 1); at + SectorBytes <= batch.Length; at += SectorBytes)
+        for (int at = -offset & (SectorBytes - 1); at < batch.Length; at += SectorBytes)
         {
-            if (!batch.Slice(at, SectorBytes).ContainsAnyExcept((byte)0))
+            if (!batch.Slice(at, Math.Min(SectorBytes, batch.Length - at)).ContainsAnyExcept((byte)0))
                 return true;
         }
 

@@ -48,12 +48,14 @@ internal sealed class LogRecovery
 
     /// <param name="directory">The directory of the log.</param>
     /// <param name="durableBatch">The last batch that the mark knows to be durable.</param>
-    /// <param name="firstNeeded">The segments that end before this entry are not read.</param>
+    /// <param name="firstNeeded">The segments that end before this entry are only checked.</param>
     public static LogRecovery Read(DataDirectory directory, long durableBatch, long firstNeeded)
     {
         SegmentChain chain = SegmentChain.Find(directory);
         var recovery = new LogRecovery(directory, chain.Segments, durableBatch, firstNeeded);
-        long first = Math.Min(chain.Segments[0].State.Last.Index + 1, recovery._replay.FirstIndex);
+
+        // After a truncation, a segment can begin at a lower index than the one before it.
+        long first = Math.Min(chain.Segments.Min(segment => segment.State.Last.Index) + 1, recovery._replay.FirstIndex);
         return first <= recovery.State.OlderSnapshot.Index + 1 ? recovery : throw chain.Gap;
     }
 
@@ -61,7 +63,7 @@ internal sealed class LogRecovery
     {
         List<Entry> entries = _replay.Entries;
         LogPosition start = State.OlderSnapshot;
-        if (_replay.FirstIndex > start.Index + 1) // Segments were left out.
+        if (_replay.FirstIndex > start.Index + 1) // The first segments were only checked.
             start = entries.Count > 0 ? entries[0].Position : State.Last;
         int covered = (int)(start.Index + 1 - _replay.FirstIndex);
         HardState hardState = State.HardState;
@@ -83,19 +85,21 @@ internal sealed class LogRecovery
 
     private SegmentScan ReadOlder(int first)
     {
-        SegmentScan segment = SegmentScan.Read(_storage, Segments[first]);
-        foreach (SegmentHeader next in Segments.Skip(first + 1))
+        SegmentScan segment = SegmentScan.Read(_storage, Segments[0]);
+        foreach ((int index, SegmentHeader next) in Segments.Skip(1).Index())
         {
+            bool isNeeded = index >= first;
             if (!segment.IsEnded)
                 Judge(segment, hasLaterSegment: true);
-            _replay.Add(segment, segment.Bytes);
-            if (next.LastBatch != segment.LastBatch || next.State != State)
+            if (isNeeded)
+                _replay.Add(segment, segment.Bytes);
+            if (next.LastBatch != segment.LastBatch || (isNeeded && next.State != State))
             {
                 throw new StorageException(StorageFault.Damaged,
                     $"{_storage.Locate(next.Name)} does not continue {segment.Path}, which ends at {segment.End}.");
             }
 
-            segment = SegmentScan.Read(_storage, next);
+            segment = SegmentScan.Read(_storage, next, spare: isNeeded ? null : segment.Bytes);
         }
 
         return segment;

@@ -38,12 +38,16 @@ internal sealed class SegmentScan
     /// <summary>Whether the last batch says that the log continues in the next segment.</summary>
     public bool IsEnded { get; }
 
-    public static SegmentScan Read(IStorage storage, SegmentHeader header)
+    /// <param name="storage">The storage of the segment.</param>
+    /// <param name="header">Its header.</param>
+    /// <param name="spare">An array that is not needed any more. It is used if it has the right length.</param>
+    public static SegmentScan Read(IStorage storage, SegmentHeader header, byte[]? spare = null)
     {
         string path = storage.Locate(header.Name);
         using IStorageFile file = storage.Open(header.Name)
             ?? throw new StorageException(StorageFault.Damaged, $"{path} is missing.");
-        byte[] bytes = LargeArrays.Allocate((int)Math.Min(file.Length, Array.MaxLength));
+        int length = (int)Math.Min(file.Length, Array.MaxLength);
+        byte[] bytes = spare?.Length == length ? spare : LargeArrays.Allocate(length);
         int read = file.Read(0, bytes);
         return new SegmentScan(header, path, read == bytes.Length ? bytes : bytes[..read]);
     }

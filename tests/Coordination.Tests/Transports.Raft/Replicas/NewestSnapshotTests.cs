@@ -6,43 +6,34 @@ using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
-/// <summary>A start reads the log before the newest snapshot only if it cannot use that snapshot.</summary>
+/// <summary>A start keeps the entries before the newest snapshot only if it cannot use that snapshot.</summary>
 public sealed class NewestSnapshotTests
 {
     private const int Znodes = 200;
     private const int Torn = 5000;
 
     [Fact]
-    public Task Damage_to_the_log_before_it_stops_no_start() => Simulation.RunAsync(1, async simulation =>
+    public Task Damage_to_the_log_before_it_is_refused() => Simulation.RunAsync(1, async simulation =>
     {
         ReplicaUnderTest world = await FillAsync(simulation);
-        DamageOldestSegment(world);
+        string oldest = NamesOf(world, ".log")[0];
+        world.Disk.Files[oldest].Bytes[SegmentHeader.Size + 20] ^= 1;
 
-        Assert.Equal(Znodes, await CountAsync(simulation, world));
+        StorageException refused = Assert.Throws<StorageException>(() => world.Start());
+
+        Assert.StartsWith($"disk:{oldest} is damaged at offset 4096:", refused.Message);
     });
 
     [Fact]
     public Task If_it_is_damaged_the_whole_log_is_read() => Simulation.RunAsync(1, async simulation =>
     {
         ReplicaUnderTest world = await FillAsync(simulation);
-        DamageNewestSnapshot(world);
+        world.Disk.Files[NamesOf(world, ".snap")[^1]].Bytes[1_000] ^= 1;
         SimulatedFile last = world.Disk.Files[NamesOf(world, ".log")[^1]];
         last.Bytes[^1] = 1; // The rest of a write that was never finished.
 
         Assert.Equal(Znodes, await CountAsync(simulation, world));
         Assert.Single(world.Log.Lines, line => line.Id == Torn);
-    });
-
-    [Fact]
-    public Task If_both_are_damaged_the_start_is_refused() => Simulation.RunAsync(1, async simulation =>
-    {
-        ReplicaUnderTest world = await FillAsync(simulation);
-        DamageOldestSegment(world);
-        DamageNewestSnapshot(world);
-
-        StorageException refused = Assert.Throws<StorageException>(() => world.Start());
-
-        Assert.StartsWith($"disk:{NamesOf(world, ".log")[0]} is damaged at offset 4096:", refused.Message);
     });
 
     [Fact]
@@ -76,12 +67,6 @@ public sealed class NewestSnapshotTests
         await using CoordinationClient client = await ConnectAsync(simulation, replica);
         return (await client.GetChildrenAsync("/a")).Names.Count;
     }
-
-    private static void DamageOldestSegment(ReplicaUnderTest world) =>
-        world.Disk.Files[NamesOf(world, ".log")[0]].Bytes[SegmentHeader.Size + 20] ^= 1;
-
-    private static void DamageNewestSnapshot(ReplicaUnderTest world) =>
-        world.Disk.Files[NamesOf(world, ".snap")[^1]].Bytes[1_000] ^= 1;
 
     private static string[] NamesOf(ReplicaUnderTest world, string extension) =>
         [.. world.Disk.Files.Keys.Where(name => name.EndsWith(extension, StringComparison.Ordinal)).Order()];

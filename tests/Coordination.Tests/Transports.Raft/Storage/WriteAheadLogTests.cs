@@ -110,6 +110,34 @@ public sealed class WriteAheadLogTests
     }
 
     [Fact]
+    public void A_deleted_segment_with_a_truncation_may_come_back()
+    {
+        using DataDirectory directory = OpenMember(_disk, _options);
+        using (WriteAheadLog log = WriteAheadLog.Open(directory, out _))
+        {
+            log.Append(Write(Entries(1, 29, bytes: 1000)));
+            string truncating = DamagedLog.Newest(_disk);
+            log.Append(new LogWrite(null, 5, Entries(5, 5, term: 2)));
+            log.Append(Write(Entries(6, 40, term: 2, bytes: 1000)));
+            byte[] deleted = _disk.Files[truncating].Bytes;
+            foreach (LogPosition position in (LogPosition[])[new(7, 2), new(35, 2)])
+            {
+                Save(directory.Snapshots, position);
+                log.SnapshotAt(position);
+            }
+
+            Assert.DoesNotContain(truncating, _disk.Files.Keys);
+            using IStorageFile file = _disk.Create(truncating);
+            file.Write(0, deleted);
+        }
+
+        using WriteAheadLog again = WriteAheadLog.Open(directory, out RecoveredLog recovered, firstNeeded: 35);
+
+        Assert.InRange(recovered.Start.Index, 30, 35);
+        Assert.Equal(new LogPosition(40, 2), recovered.Last);
+    }
+
+    [Fact]
     public void An_installed_snapshot_takes_the_place_of_the_log()
     {
         RecoveredLog recovered = Reopen(log =>

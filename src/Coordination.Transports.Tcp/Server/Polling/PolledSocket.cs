@@ -102,8 +102,25 @@ internal sealed class PolledSocket(Socket socket, SocketPoller poller, long key)
     ValueTaskSourceStatus IValueTaskSource<int>.GetStatus(short token) => _core.GetStatus(token);
 
     void IValueTaskSource<int>.OnCompleted(
+        Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags)
+    {
+        if (poller.IsCurrent)
+            _core.OnCompleted(continuation, state, token, flags);
+        else
+            AwaitOnPoller(continuation, state, token, flags);
+    }
+
+    // A loop may begin on another thread, and the poller may complete the receive before that thread has awaited it.
+    // .NET would then continue the loop on the thread pool, which may be full.
+    private void AwaitOnPoller(
         Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags) =>
-        _core.OnCompleted(continuation, state, token, flags);
+        poller.Post(new ActionWorkItem(() =>
+        {
+            if (_core.GetStatus(token) == ValueTaskSourceStatus.Pending)
+                _core.OnCompleted(continuation, state, token, flags);
+            else
+                continuation(state);
+        }));
 
     // Signals until now do not matter: the poller receives in any case.
     private ValueTask<int> ReceiveLater()

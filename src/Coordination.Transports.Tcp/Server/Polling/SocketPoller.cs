@@ -27,12 +27,20 @@ internal sealed class SocketPoller : IWorkScheduler
     private readonly Epoll _epoll = new();
     private readonly ConcurrentDictionary<long, PolledSocket> _sockets = new();
     private readonly ConcurrentQueue<IThreadPoolWorkItem> _posted = new();
+    private readonly Thread _thread;
     private long _lastKey;
 
-    private SocketPoller() => new Thread(Run) { IsBackground = true, Name = "Coordination sockets" }.UnsafeStart();
+    private SocketPoller()
+    {
+        _thread = new Thread(Run) { IsBackground = true, Name = "Coordination sockets" };
+        _thread.UnsafeStart();
+    }
 
     /// <summary>Whether this operating system has what a poller needs.</summary>
     public static bool IsAvailable => OperatingSystem.IsLinux();
+
+    /// <summary>Whether the caller runs on the thread of this poller.</summary>
+    public bool IsCurrent => Thread.CurrentThread == _thread;
 
     /// <summary>Starts to poll a socket that does not block.</summary>
     /// <exception cref="Win32Exception">The operating system has no memory or no handle for it.</exception>

@@ -51,6 +51,21 @@ public sealed class PolledSocketTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_receive_that_ends_while_it_is_being_awaited_continues_on_the_poller()
+    {
+        await Task.Yield(); // This test blocks, so it must not run on the poller's thread.
+        var continued = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        ValueTask<int> receiving = _polled.ReceiveAsync(new byte[1]);
+        _client.Send([1]);
+        SpinWait.SpinUntil(() => receiving.IsCompleted);
+
+        receiving.ConfigureAwait(false).GetAwaiter()
+            .UnsafeOnCompleted(() => continued.SetResult(((SocketPoller)_polled.Scheduler).IsCurrent));
+
+        Assert.True(await continued.Task);
+    }
+
+    [Fact]
     public async Task Without_room_it_waits_and_receives_nothing()
     {
         ValueTask<int> waiting = _polled.ReceiveAsync(Memory<byte>.Empty);

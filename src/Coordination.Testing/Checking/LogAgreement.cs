@@ -23,21 +23,25 @@ internal sealed class LogAgreement
 
     public void Check(IReadOnlyList<ObservedConnection> connections)
     {
-        CheckEffects();
+        ILookup<SessionId, ObservedConnection> sessions = connections.ToLookup(connection => connection.Session);
+
+        // A session that began on a plain connection never has its answers kept. Its commands from a full connection
+        // have xids, but its clients are not told the last one, and may use each again.
+        CheckEffects(unnumbered:
+            [.. sessions.Where(session => !session.Any(each => each.RemembersAnswers)).Select(session => session.Key)]);
         var acknowledged = new List<AcknowledgedWrite>();
-        foreach (
-            IGrouping<SessionId, ObservedConnection> session in connections.GroupBy(connection => connection.Session))
+        foreach (IGrouping<SessionId, ObservedConnection> session in sessions)
             Collect(session.Key, session, acknowledged);
         CheckRealTime(acknowledged);
     }
 
-    private void CheckEffects()
+    private void CheckEffects(HashSet<SessionId> unnumbered)
     {
         var lastXids = new Dictionary<SessionId, int>();
         foreach (AppliedCommand applied in _applied)
         {
             Command command = applied.Command;
-            if (command.Session == SessionId.None || command.Xid <= 0)
+            if (command.Session == SessionId.None || command.Xid <= 0 || unnumbered.Contains(command.Session))
                 continue;
             if (applied.Answer.Code is ErrorCode.SessionMoved or ErrorCode.ThrottledOp)
                 continue; // Nothing was done. If it is sent again, it gets another place in the log.
@@ -87,7 +91,7 @@ internal sealed class LogAgreement
         {
             if (observed.Kind == ObservationKind.Answered && IsWrite(sent[observed.Xid].Request)
                 && !IsAskedAnew(session, sent[observed.Xid], observed, lastSent[observed.Xid]))
-                CheckAnswer(session, firstSent[(connection.Process, observed.Xid)], observed, acknowledged);
+                CheckAnswer(connection, firstSent[(connection.Process, observed.Xid)], observed, acknowledged);
             if (observed.Kind != ObservationKind.Sent)
                 continue;
             sent[observed.Xid] = observed;
@@ -100,9 +104,15 @@ internal sealed class LogAgreement
     }
 
     private void CheckAnswer(
-        SessionId session, in Observation sent, in Observation answered, List<AcknowledgedWrite> acknowledged)
+        ObservedConnection connection,
+        in Observation sent,
+        in Observation answered,
+        List<AcknowledgedWrite> acknowledged)
     {
-        bool isOrdered = _first.TryGetValue((session, sent.Xid), out AppliedCommand applied)
+        // An xid of a plain connection may also be that of another request, on a full connection of the same session.
+        SessionId session = connection.Session;
+        bool isOrdered = (_first.TryGetValue((session, sent.Xid), out AppliedCommand applied)
+                && connection.RemembersAnswers)
             || TryFindByPlace(session, sent, answered, out applied);
         if (!isOrdered && answered.Answer.Code == ErrorCode.Ok)
             throw new CheckFailedException(
@@ -126,8 +136,8 @@ internal sealed class LogAgreement
             || _orderedAt[_applied.PlaceOf(applied.Command.Zxid)] >= lastSent.At
             || WriteContent.Of(applied.Command.Body) != WriteContent.Of(sent.Request!)); // Not null: it is a write.
 
-    // If the answers of a session are not kept, its commands have no xids in the log. Only an acknowledgement tells the
-    // place.
+    // If the answers of a connection are not kept, no xid identifies its commands in the log. Only an acknowledgement
+    // tells the place.
     private bool TryFindByPlace(
         SessionId session, in Observation sent, in Observation answered, out AppliedCommand applied)
     {
@@ -136,7 +146,7 @@ internal sealed class LogAgreement
         if (answered.Answer.Code != ErrorCode.Ok || place < 0)
             return false;
         applied = _applied[place];
-        return applied.Command.Session == session && applied.Command.Xid == 0
+        return applied.Command.Session == session && (applied.Command.Xid == 0 || applied.Command.Xid == sent.Xid)
             && applied.Command.Body.OpCode == sent.Request?.OpCode;
     }
 

@@ -52,8 +52,12 @@ internal sealed class ObservedConnection(ConnectionRecorder recorder, IConnectio
     /// <summary>The session time-out that was granted.</summary>
     public TimeSpan Timeout { get; private set; }
 
+    /// <summary>Whether the client was told that the ensemble remembers its answers.</summary>
+    public bool RemembersAnswers { get; private set; }
+
     public void OnConnected(in ConnectResponse answer)
     {
+        RemembersAnswers = answer.RemembersAnswers;
         Session = answer.Session;
         Timeout = TimeSpan.FromMilliseconds(answer.TimeoutMs);
         Add(ObservationKind.Connected);

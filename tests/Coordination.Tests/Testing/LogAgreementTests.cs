@@ -46,6 +46,28 @@ public sealed class LogAgreementTests
     }
 
     [Fact]
+    public void A_plain_connection_may_use_the_xid_of_a_full_one()
+    {
+        Apply(xid: 1);
+        Apply(xid: 0);
+        Connect().Send(1, Write).Answer(1, 1);
+        _wire.Connect(process: "b", remembersAnswers: false).Send(1, Write).Answer(1, 2);
+
+        Check();
+    }
+
+    [Fact]
+    public void A_session_whose_answers_are_not_kept_may_use_an_xid_again()
+    {
+        Apply(xid: 1);
+        Apply(xid: 1);
+        _wire.Connect(remembersAnswers: false).Send(1, Write).Answer(1, 1);
+        _wire.Connect(process: "b", remembersAnswers: false).Send(1, Write).Answer(1, 2);
+
+        Check();
+    }
+
+    [Fact]
     public void A_write_that_was_acknowledged_and_never_ordered_is_found()
     {
         Apply(xid: 1, session: 2);

@@ -85,6 +85,8 @@ public sealed class PlantedBugTests(ITestOutputHelper output)
             return Testing.Simulation.SweepAsync(seeds, World.RunAboveLateLogAsync, first, Hunt(World.Options));
         if (place == "replicas")
             return Testing.Simulation.SweepAsync(seeds, World.RunAboveClusterAsync, first, Hunt(World.Options));
+        if (place == "plain")
+            return Testing.Simulation.SweepAsync(seeds, World.RunWithPlainHandshakesAsync, first, Hunt(World.Options));
         if (place == "recovery")
             return Testing.Simulation.SweepAsync(seeds, RecoveryWorld.RunAsync, first, Hunt(RecoveryWorld.Options));
         return place == "placement"

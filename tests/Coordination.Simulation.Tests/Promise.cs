@@ -16,7 +16,7 @@ namespace Coordination.Simulation.Tests;
 /// </remarks>
 internal sealed record Promise(string Text, string Checkers, string[] Reports, string[] Bugs)
 {
-    public static IReadOnlyList<Promise> All => [.. OfRequests, .. OfWhatLasts];
+    public static IReadOnlyList<Promise> All => [.. OfRequests, .. OfPlainConnections, .. OfWhatLasts];
 
     private static IEnumerable<Promise> OfRequests =>
     [
@@ -77,6 +77,15 @@ internal sealed record Promise(string Text, string Checkers, string[] Reports, s
                 PlantedBugs.SnapshotLacksAnswers, PlantedBugs.SnapshotLosesOwners, PlantedBugs.SnapshotSaysLess,
                 PlantedBugs.ChangesOutliveTree, PlantedBugs.ForgetsSessions, PlantedBugs.ForgetsTime,
             ]),
+    ];
+
+    private static IEnumerable<Promise> OfPlainConnections =>
+    [
+        new(
+            "No write is mistaken for a retry and lost when its session moves between plain and full connections.",
+            "OutcomeAgreement",
+            ["was acknowledged before it happened"],
+            [PlantedBugs.KeepsPlainXids]),
     ];
 
     private static IEnumerable<Promise> OfWhatLasts =>

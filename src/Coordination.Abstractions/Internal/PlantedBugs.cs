@@ -48,6 +48,9 @@ internal static class PlantedBugs
     /// <summary>What was unanswered is sent again under a new number.</summary>
     public const string ResendsUnderNewXid = "client: resends under a new number";
 
+    /// <summary>A session that moves from a plain connection to a full one does not take up its last xid.</summary>
+    public const string KeepsPlainXids = "plain: the client keeps the xids of a plain connection";
+
     /// <summary>A write is reported as successful if its connection or its session is lost.</summary>
     public const string SuccessOnConnectionLoss = "client: success on connection loss";
 

@@ -74,7 +74,7 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
     /// </summary>
     public void Resume(int lastXid, bool remembersAnswers)
     {
-        if (remembersAnswers && !_remembersAnswers)
+        if (remembersAnswers && !_remembersAnswers && !PlantedBugs.IsOn(PlantedBugs.KeepsPlainXids))
             ContinueAfter(lastXid);
     }
 

@@ -1,3 +1,4 @@
+using Coordination.Ensemble;
 using Coordination.Transports;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
@@ -53,10 +54,12 @@ internal sealed class SimulatedReplica : ITransport
     public bool IsGivenUp { get; set; }
 
     /// <summary>The address for clients.</summary>
-    public ServerEnd End => new(this, Process.TimeProvider, Process);
+    public ServerEnd End => new(this, Process.TimeProvider, Process) { Ensemble = () => Ensemble };
 
     // Not null: nobody reaches a process that has ended.
-    public ITransportConnection Open(IConnectionSink sink) => new ReplicaTransport(_running!.Ensemble).Open(sink);
+    private CoordinationEnsemble Ensemble => _running!.Ensemble;
+
+    public ITransportConnection Open(IConnectionSink sink) => new ReplicaTransport(Ensemble).Open(sink);
 
     /// <summary>Crashes the replica: at once, or at one of the next operations of its disk.</summary>
     public void FailSoon()

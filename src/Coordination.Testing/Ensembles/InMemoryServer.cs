@@ -30,7 +30,7 @@ internal sealed class InMemoryServer : IServers
         _lateLog?.Ensemble = _ensemble;
         Transport = new DirectTransport(
             _ensemble, ConnectionOrigin.InProcess with { RemembersAnswers = remembersAnswers });
-        var end = new ServerEnd(Transport, process.TimeProvider, process);
+        var end = new ServerEnd(Transport, process.TimeProvider, process) { Ensemble = () => _ensemble };
         Ends = [() => end];
     }
 

@@ -243,7 +243,7 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
         lock (_farCalls)
         {
             if (!_isFarClosed)
-                _far = Server.Transport.Open(this);
+                _far = _transport.OpenFar(Server, this);
         }
     }
 

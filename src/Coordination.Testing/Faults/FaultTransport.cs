@@ -17,6 +17,7 @@ public sealed class FaultTransport : ITransport
     private readonly SimulatedProcess? _process;
     private readonly IReadOnlyList<Func<ServerEnd>> _servers;
     private readonly List<FaultConnection> _connections = [];
+    private readonly SeededRandom _handshakes;
     private StruckFault? _cut; // Null while the client is not cut off.
 
     /// <summary>Adds faults to a transport.</summary>
@@ -51,6 +52,7 @@ public sealed class FaultTransport : ITransport
         _process = process;
         Random = random;
         Dice = new FaultDice(random.Fork("faults"), process);
+        _handshakes = random.Fork("handshakes");
         Faults = faults.DrawMix(random);
         Near = near;
     }
@@ -171,6 +173,15 @@ public sealed class FaultTransport : ITransport
     internal TimeSpan DrawLatency() =>
         Dice.Strike(FaultKind.SlowMessage, Faults.SlowMessage, Faults.MaxLatency, Faults.MaxSlowLatency)
         ?? Random.NextTime(Faults.MinLatency, Faults.MaxLatency);
+
+    /// <summary>Opens the server's end of a connection, by the full handshake or by the plain one.</summary>
+    internal ITransportConnection OpenFar(ServerEnd server, IConnectionSink sink)
+    {
+        if (server.Ensemble is not { } ensemble || !_handshakes.Chance(Faults.PlainHandshake))
+            return server.Transport.Open(sink);
+        Tell("uses the plain handshake");
+        return new PlainConnection(ensemble(), sink);
+    }
 
     /// <summary>The client has an answer. The code that waits for it continues in a later item.</summary>
     internal void OnAnswered()

@@ -185,6 +185,11 @@ public sealed class Faults
     /// </summary>
     internal double ReplacementsPerMinute { get; set; }
 
+    /// <summary>
+    /// The probability that a connection in a simulation is a <see cref="PlainConnection"/>. A swarm does not vary it.
+    /// </summary>
+    internal double PlainHandshake { get; set; }
+
     /// <summary>Draws the mix of one seed. Without <see cref="IsSwarm"/> the mix is a copy of these faults.</summary>
     public Faults DrawMix(SeededRandom random)
     {
@@ -236,6 +241,7 @@ public sealed class Faults
         CheckProbability(Throttle, nameof(Throttle));
         CheckProbability(StrikeAtAnswer, nameof(StrikeAtAnswer));
         CheckProbability(SlowCode, nameof(SlowCode));
+        CheckProbability(PlainHandshake, nameof(PlainHandshake));
         ArgumentOutOfRangeException.ThrowIfNegative(CrashesPerMinute);
         ArgumentOutOfRangeException.ThrowIfNegative(PausesPerMinute);
         ArgumentOutOfRangeException.ThrowIfNegative(PartitionsPerMinute);

@@ -1,3 +1,4 @@
+using Coordination.Ensemble;
 using Coordination.Transports;
 
 namespace Coordination.Testing;
@@ -8,6 +9,9 @@ namespace Coordination.Testing;
 /// <param name="Process">The server's process; null outside of a simulation.</param>
 internal sealed record ServerEnd(ITransport Transport, TimeProvider TimeProvider, SimulatedProcess? Process = null)
 {
+    /// <summary>Returns the server's ensemble, for a <see cref="PlainConnection"/>; null if it is unknown.</summary>
+    public Func<CoordinationEnsemble>? Ensemble { get; init; }
+
     public bool IsPaused => Process is { IsPaused: true };
 
     public bool IsGone => Process is { IsCrashed: true };

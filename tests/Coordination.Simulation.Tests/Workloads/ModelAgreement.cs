@@ -19,9 +19,11 @@ internal sealed class ModelAgreement
     private readonly ModelTree _model = new(enforceQuota: false, ModelRules.Ours);
     private readonly IReadOnlyList<AppliedCommand> _applied;
     private readonly Queue<AnsweredRead> _reads;
+    private readonly bool _hasPlainHandshakes;
 
-    public ModelAgreement(Testing.Simulation simulation)
+    public ModelAgreement(Testing.Simulation simulation, bool hasPlainHandshakes = false)
     {
+        _hasPlainHandshakes = hasPlainHandshakes;
         _applied = simulation.Ensemble!.Apply(); // Not null: the world has one.
         _reads = new(simulation.Record.Wire.Connections.SelectMany(ReadsOf).OrderBy(read => read.Answer.Zxid.Value));
     }
@@ -45,9 +47,18 @@ internal sealed class ModelAgreement
         {
             _reads.Dequeue();
             ErrorCode code = _model.Read(read.Session, read.Caller, read.Request, out Response? body);
+            if (_hasPlainHandshakes && !read.RemembersAnswers && body is MultiResponse all && LacksStats(read.Answer))
+                body = new MultiResponse([.. all.Results.Select(WithoutStat)]);
             Compare(read.Request, new Answer<Response>(_model.LastZxid, code, body), read.Answer);
         }
     }
+
+    // In ZooKeeper's dialect a multi-read lists children without the stat of their parent.
+    private static bool LacksStats(in Answer<Response> seen) => seen.Body is MultiResponse all
+        && all.Results.All(result => result.Body is not GetChildrenResponse listed || listed.Stat == default);
+
+    private static OperationResult WithoutStat(OperationResult result) =>
+        result.Body is GetChildrenResponse listed ? result with { Body = listed with { Stat = default } } : result;
 
     private static void Compare(IRequest request, in Answer<Response> expected, in Answer<Response> seen)
     {
@@ -73,7 +84,7 @@ internal sealed class ModelAgreement
             if (request is AuthRequest proof)
                 caller = Proven(proof).AddTo(caller);
             else if (IsOfTree(request) && observed.Answer.Code is ErrorCode.Ok or ErrorCode.NoNode or ErrorCode.NoAuth)
-                yield return new AnsweredRead(connection.Session, caller, request, observed.Answer);
+                yield return new(connection.Session, caller, request, observed.Answer, connection.RemembersAnswers);
         }
     }
 
@@ -88,5 +99,5 @@ internal sealed class ModelAgreement
             or GetEphemeralsRequest or GetAllChildrenNumberRequest;
 
     private sealed record AnsweredRead(
-        SessionId Session, Identities Caller, IRequest Request, Answer<Response> Answer);
+        SessionId Session, Identities Caller, IRequest Request, Answer<Response> Answer, bool RemembersAnswers);
 }

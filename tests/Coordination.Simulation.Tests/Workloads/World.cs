@@ -54,6 +54,14 @@ internal static class World
     public static Task RunAboveClusterAsync(Testing.Simulation simulation) =>
         RunAsync(simulation, log: null, isReplicated: true);
 
+    /// <summary>The same, and some connections reach the ensemble by ZooKeeper's plain handshake.</summary>
+    public static Task RunWithPlainHandshakesAsync(Testing.Simulation simulation) =>
+        RunAsync(simulation, log: null, hasPlainHandshakes: true);
+
+    /// <summary>The same with plain handshakes, above three replicas.</summary>
+    public static Task RunAboveClusterWithPlainHandshakesAsync(Testing.Simulation simulation) =>
+        RunAsync(simulation, log: null, isReplicated: true, hasPlainHandshakes: true);
+
     /// <summary>The same above a log that commits later, refuses, and loses what it has.</summary>
     public static Task RunAboveLateLogAsync(Testing.Simulation simulation)
     {
@@ -65,10 +73,11 @@ internal static class World
             LoseChance: random.Chance(0.5) ? 0.02 : 0));
     }
 
-    private static async Task RunAsync(Testing.Simulation simulation, LogFaults? log, bool isReplicated = false)
+    private static async Task RunAsync(
+        Testing.Simulation simulation, LogFaults? log, bool isReplicated = false, bool hasPlainHandshakes = false)
     {
         SeededRandom random = simulation.Random;
-        StartEnsemble(simulation, log, isReplicated);
+        StartEnsemble(simulation, log, isReplicated, hasPlainHandshakes);
         int steps = random.Next(10, 40);
         bool areSessionsEnded = random.Chance(0.2);
 
@@ -105,7 +114,7 @@ internal static class World
         simulation.Check.Linearizable(Models.Counter);
         simulation.Check.ZooKeeperOrder();
         simulation.Check.WatchStreams();
-        new ModelAgreement(simulation).Check();
+        new ModelAgreement(simulation, hasPlainHandshakes).Check();
         Assert.Null(simulation.Ensemble!.Failure); // Not null: it was started above.
         Assert.True(watchers.All(watcher => watcher.Client.State == ConnectionState.Connected));
         Assert.Equal(watchers.Length, simulation.Ensemble.SessionCount);
@@ -113,7 +122,8 @@ internal static class World
         Task WorkAsync(SimulatedProcess process) => new Worker(process, steps, areSessionsEnded).RunAsync();
     }
 
-    private static void StartEnsemble(Testing.Simulation simulation, LogFaults? log, bool isReplicated)
+    private static void StartEnsemble(
+        Testing.Simulation simulation, LogFaults? log, bool isReplicated, bool hasPlainHandshakes)
     {
         SeededRandom random = simulation.Random;
         Faults faults = random.Next(3) switch
@@ -124,12 +134,14 @@ internal static class World
         };
         faults.ClockJumpsPerMinute = 1;
         faults.Log = log;
+        if (hasPlainHandshakes)
+            faults.PlainHandshake = 0.1 + (0.5 * random.Fork("plain handshakes").NextDouble());
         EnsembleOptions options = EnsembleOptions(random);
         if (log is not null)
             (options.ReplayedAtOnce, options.CaughtUpAtOnce) = (3, 1); // Who was away takes several turns, or waits.
         if (!isReplicated)
         {
-            simulation.InMemory(faults, options, remembersAnswers: random.Chance(0.75));
+            simulation.InMemory(faults, options, remembersAnswers: hasPlainHandshakes || random.Chance(0.75));
             return;
         }
 

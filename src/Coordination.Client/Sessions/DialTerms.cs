@@ -24,7 +24,7 @@ internal sealed class DialTerms(SessionSettings settings)
     /// </summary>
     public bool IsFromZero { get; private set; }
 
-    /// <summary>Whether the client needs a server with a quorum, because it found one or takes a session over.</summary>
+    /// <summary>Whether the client needs a server with a quorum, because it found one or resumes a ticket.</summary>
     public bool NeedsQuorum { get; private set; }
 
     /// <summary>

@@ -17,5 +17,5 @@ internal static class Exemptions
         "src/Coordination.Transports.Tcp/Server/Polling/.editorconfig [*.cs] RS0030",
     ];
 
-    public static readonly string[] Sources = [];
+    public static readonly string[] Sources = ["tests/Coordination.Tests/SeededPropertiesAttribute.cs xUnit3003"];
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Coordination.Transports.Tcp.Server.Polling;
+using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Tcp.Server.Polling;
 
@@ -53,13 +54,15 @@ public sealed class PolledSocketTests : IAsyncDisposable
     [Fact]
     public async Task A_receive_that_ends_while_it_is_being_awaited_continues_on_the_poller()
     {
-        await Task.Yield(); // This test blocks, so it must not run on the poller's thread.
+        var hasEnded = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var continued = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
-        ValueTask<int> receiving = _polled.ReceiveAsync(new byte[1]);
-        _client.Send([1]);
-        SpinWait.SpinUntil(() => receiving.IsCompleted);
+        _polled.Yield();
+        ValueTask<int> receiving = _polled.ReceiveAsync(Memory<byte>.Empty); // The poller ends it in its next item.
+        _polled.Scheduler.Post(new ActionWorkItem(hasEnded.SetResult));
+        await hasEnded.Task;
+        Assert.True(receiving.IsCompleted);
 
-        receiving.ConfigureAwait(false).GetAwaiter()
+        receiving.GetAwaiter()
             .UnsafeOnCompleted(() => continued.SetResult(((SocketPoller)_polled.Scheduler).IsCurrent));
 
         Assert.True(await continued.Task);

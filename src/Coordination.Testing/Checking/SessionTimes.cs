@@ -17,7 +17,9 @@ internal sealed class SessionTimes(IReadOnlyList<AppliedCommand> applied, IReadO
             if (expiry.ClientThatBelieves is { } believer)
                 throw new CheckFailedException(
                     $"Session {expiry.Session} was expired at {expiry.At} while {believer} took it for proven.");
-            foreach (ObservedConnection connection in bySession[expiry.Session])
+
+            // A read-only server cannot reach the leader. It neither reports a sign of life nor learns of an expiry.
+            foreach (ObservedConnection connection in bySession[expiry.Session].Where(known => !known.IsReadOnly))
                 CheckNotEarly(expiry, connection);
         }
     }

@@ -55,8 +55,12 @@ internal sealed class ObservedConnection(ConnectionRecorder recorder, IConnectio
     /// <summary>Whether the client was told that the ensemble remembers its answers.</summary>
     public bool RemembersAnswers { get; private set; }
 
+    /// <summary>Whether the client was told that the server has no quorum and serves reads only.</summary>
+    public bool IsReadOnly { get; private set; }
+
     public void OnConnected(in ConnectResponse answer)
     {
+        IsReadOnly = answer.IsReadOnly;
         RemembersAnswers = answer.RemembersAnswers;
         Session = answer.Session;
         Timeout = TimeSpan.FromMilliseconds(answer.TimeoutMs);

@@ -58,9 +58,9 @@ internal static class World
     public static Task RunWithPlainHandshakesAsync(Testing.Simulation simulation) =>
         RunAsync(simulation, log: null, hasPlainHandshakes: true);
 
-    /// <summary>The same with plain handshakes, above three replicas.</summary>
+    /// <summary>The same with plain handshakes, above three replicas that serve reads without a quorum.</summary>
     public static Task RunAboveClusterWithPlainHandshakesAsync(Testing.Simulation simulation) =>
-        RunAsync(simulation, log: null, isReplicated: true, hasPlainHandshakes: true);
+        RunAsync(simulation, log: null, isReplicated: true, hasPlainHandshakes: true, allowsReadOnly: true);
 
     /// <summary>The same above a log that commits later, refuses, and loses what it has.</summary>
     public static Task RunAboveLateLogAsync(Testing.Simulation simulation)
@@ -74,10 +74,14 @@ internal static class World
     }
 
     private static async Task RunAsync(
-        Testing.Simulation simulation, LogFaults? log, bool isReplicated = false, bool hasPlainHandshakes = false)
+        Testing.Simulation simulation,
+        LogFaults? log,
+        bool isReplicated = false,
+        bool hasPlainHandshakes = false,
+        bool allowsReadOnly = false)
     {
         SeededRandom random = simulation.Random;
-        StartEnsemble(simulation, log, isReplicated, hasPlainHandshakes);
+        StartEnsemble(simulation, log, isReplicated, hasPlainHandshakes, allowsReadOnly);
         int steps = random.Next(10, 40);
         bool areSessionsEnded = random.Chance(0.2);
 
@@ -85,16 +89,16 @@ internal static class World
         await setup.Ended;
         SimulatedProcess[] watchers =
         [
-            .. Enumerable.Range(0, 2)
-                .Select(i => simulation.Spawn($"watcher{i}", Watcher.FollowAsync, ClientOptions(random))),
+            .. Enumerable.Range(0, 2).Select(i =>
+                simulation.Spawn($"watcher{i}", Watcher.FollowAsync, ClientOptions(random, allowsReadOnly))),
         ];
         SimulatedProcess[] workers =
         [
             .. Enumerable.Range(0, random.Next(2, 5)).Select(i =>
-                simulation.Spawn($"worker{i}", WorkAsync, ClientOptions(random))),
+                simulation.Spawn($"worker{i}", WorkAsync, ClientOptions(random, allowsReadOnly))),
         ];
         Task crashes = random.Chance(0.3)
-            ? CrashLaterAsync(simulation, workers[random.Next(workers.Length)], WorkAsync)
+            ? CrashLaterAsync(simulation, workers[random.Next(workers.Length)], WorkAsync, allowsReadOnly)
             : Task.CompletedTask;
         if (areSessionsEnded)
             _ = EndSessionsAsync(simulation, workers);
@@ -123,7 +127,7 @@ internal static class World
     }
 
     private static void StartEnsemble(
-        Testing.Simulation simulation, LogFaults? log, bool isReplicated, bool hasPlainHandshakes)
+        Testing.Simulation simulation, LogFaults? log, bool isReplicated, bool hasPlainHandshakes, bool allowsReadOnly)
     {
         SeededRandom random = simulation.Random;
         Faults faults = random.Next(3) switch
@@ -148,7 +152,10 @@ internal static class World
         faults.CrashesPerMinute = 1;
         faults.ReplacementsPerMinute = 1;
         simulation.Cluster(3, faults, replica =>
-            (replica.ReapInterval, replica.Limits) = (options.ReapInterval, options.Limits));
+        {
+            (replica.ReapInterval, replica.Limits) = (options.ReapInterval, options.Limits);
+            replica.ReadOnlyWithoutQuorum = allowsReadOnly;
+        });
     }
 
     // No stream is silent, whatever else goes wrong: not only at the end, when another reconnect may have mended it.
@@ -210,11 +217,12 @@ internal static class World
     }
 
     // Some have room for so little that whoever asks for more at a time waits for its turn.
-    private static CoordinationClientOptions ClientOptions(SeededRandom random) => new()
+    private static CoordinationClientOptions ClientOptions(SeededRandom random, bool acceptsReadOnly) => new()
     {
         SessionTimeout = random.NextTime(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(15)),
         MaxOutstandingRequests = random.Chance(0.3) ? random.Next(1, 6) : 1_000,
         Numbering = Numbering(random),
+        AcceptsReadOnly = acceptsReadOnly,
     };
 
     // Some begin to count where numbers are half through or go round, as after very many requests.
@@ -255,13 +263,16 @@ internal static class World
 
     // Some come up again, some of these with the ticket of their session.
     private static async Task CrashLaterAsync(
-        Testing.Simulation simulation, SimulatedProcess process, Func<SimulatedProcess, Task> again)
+        Testing.Simulation simulation,
+        SimulatedProcess process,
+        Func<SimulatedProcess, Task> again,
+        bool acceptsReadOnly)
     {
         SeededRandom random = simulation.Random;
         await simulation.TimeProvider.DelayAsync(random.NextTime(TimeSpan.Zero, TimeSpan.FromSeconds(30)));
         if (process.HasEnded)
             return;
-        CoordinationClientOptions options = ClientOptions(random);
+        CoordinationClientOptions options = ClientOptions(random, acceptsReadOnly);
         if (process.HasClient && random.Chance(0.5))
             options.Resume = process.Client.Session.Ticket;
         process.Crash();

@@ -41,6 +41,16 @@ public sealed class SessionTimesTests
     }
 
     [Fact]
+    public void The_answers_of_a_read_only_server_do_not_count()
+    {
+        Heard(at: 3);
+        Heard(at: 9, isReadOnly: true);
+        Heard(at: 50, isReadOnly: true);
+
+        Check(expiredAt: 3 + TimeoutS);
+    }
+
+    [Fact]
     public void An_expiry_before_the_timeout_is_found()
     {
         Heard(at: 3);
@@ -87,10 +97,10 @@ public sealed class SessionTimesTests
         Check(expiredAt: 4, believer: "a");
     }
 
-    private void Heard(double at, long session = 1)
+    private void Heard(double at, long session = 1, bool isReadOnly = false)
     {
         WireScript.ScriptedWireConnection connection =
-            _wire.Connect(session: session, timeoutMs: (int)(1000 * TimeoutS));
+            _wire.Connect(session: session, timeoutMs: (int)(1000 * TimeoutS), isReadOnly: isReadOnly);
         _wire.At(at);
         connection.Send(7, new PingRequest());
         _wire.At(at + 0.1);

@@ -23,13 +23,17 @@ internal sealed class WireScript
 
     /// <summary>A connection on which a session stands.</summary>
     public ScriptedWireConnection Connect(
-        string process = "a", long session = 1, int timeoutMs = 10_000, bool remembersAnswers = true)
+        string process = "a",
+        long session = 1,
+        int timeoutMs = 10_000,
+        bool remembersAnswers = true,
+        bool isReadOnly = false)
     {
         var connection =
             new ObservedConnection(new ConnectionRecorder(new EchoTransport(), process, _wire), new RecordingSink());
         _wire.Connections.Add(connection);
         connection.OnConnected(new ConnectResponse(
-            new SessionId(session), default, timeoutMs, IsReadOnly: false, remembersAnswers, Zxid.None));
+            new SessionId(session), default, timeoutMs, isReadOnly, remembersAnswers, Zxid.None));
         return new ScriptedWireConnection(this, connection);
     }
 

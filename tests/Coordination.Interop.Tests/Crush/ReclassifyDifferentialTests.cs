@@ -6,10 +6,14 @@ namespace Coordination.Interop.Tests.Crush;
 
 /// <summary>
 /// Maps from before device classes, changed by <c>crushtool --reclassify</c> and by us: but for ids that decide nothing
-/// the maps are the same, and crushtool finds no input that ours places otherwise than its own.
+/// the maps are the same, and crushtool finds no input that ours places otherwise than its own. Unless two
+/// straw2 items tie, it also finds none that ours places otherwise than the old map.
 /// </summary>
 public sealed class ReclassifyDifferentialTests
 {
+    // Any other seed may have a tie.
+    private static readonly int[] SeedsWithoutTie = [0, 1, 2];
+
     [Fact]
     public async Task Old_maps_become_the_same_maps_with_classes()
     {
@@ -17,7 +21,8 @@ public sealed class ReclassifyDifferentialTests
         DirectoryInfo folder = Directory.CreateTempSubdirectory("reclassify");
         try
         {
-            foreach (int seed in Counterpart.Seeds("old CRUSH maps and crushtool", 10).Append(LegacyMap.SeedOfTie))
+            IEnumerable<int> drawn = Counterpart.Seeds("old CRUSH maps and crushtool", 10);
+            foreach (int seed in drawn.Union([.. SeedsWithoutTie, LegacyMap.SeedOfTie]))
                 await CompareAsync(folder.FullName, seed);
         }
         finally
@@ -43,8 +48,16 @@ public sealed class ReclassifyDifferentialTests
 
         Assert.True(ourCode == 0, $"seed {seed}: {weSay}");
         Assert.Equal(await DescribeAsync(theirs), await DescribeAsync(ours));
-        (_, string compared) = await CephTool.RunAsync(CephTool.CrushTool, folder, ["-i", theirs, "--compare", ours]);
-        Assert.True(compared.Contains("maps appear equivalent", StringComparison.Ordinal), $"seed {seed}: {compared}");
+        await AssertEquivalentAsync(theirs);
+        if (SeedsWithoutTie.Contains(seed))
+            await AssertEquivalentAsync(before);
+
+        async Task AssertEquivalentAsync(string other)
+        {
+            (_, string told) = await CephTool.RunAsync(CephTool.CrushTool, folder, ["-i", other, "--compare", ours]);
+            Assert.True(
+                told.Contains("maps appear equivalent", StringComparison.Ordinal), $"seed {seed}, {other}: {told}");
+        }
     }
 
     // By names, in their order: ids follow from the way to the map.

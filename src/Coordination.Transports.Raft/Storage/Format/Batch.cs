@@ -51,7 +51,7 @@ internal static class Batch
     /// <summary>Whether a complete batch begins at an offset, and its length.</summary>
     public static bool IsValid(ReadOnlySpan<byte> segment, int offset, ulong nonce, out int length) =>
         HasFrame(segment[offset..], nonce, out length)
-        && (ErrorOf(segment.Slice(offset, length), nonce, offset) == 0
+        && (SyndromeOf(segment.Slice(offset, length), nonce, offset) == 0
             || PlantedBugs.IsOn(PlantedStorageBugs.TakesTornBatches));
 
     /// <summary>Whether the rest of a segment begins with the magic and a possible length.</summary>
@@ -69,7 +69,7 @@ internal static class Batch
     }
 
     /// <summary>The bits in which the checksum of a batch differs from that in its header; 0 if none.</summary>
-    public static uint ErrorOf(ReadOnlySpan<byte> batch, ulong nonce, long offset) =>
+    public static uint SyndromeOf(ReadOnlySpan<byte> batch, ulong nonce, long offset) =>
         BinaryPrimitives.ReadUInt32LittleEndian(batch[ChecksumAt..]) ^ Checksum.At(nonce, offset, batch[CheckedFrom..]);
 
     /// <summary>The length of a batch that is known to be valid.</summary>

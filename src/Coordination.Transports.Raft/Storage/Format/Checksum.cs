@@ -23,15 +23,15 @@ internal static class Checksum
     /// Finds the byte in which one flipped bit changes a checksum in a given way; -1 if there is none. A CRC is linear,
     /// so the change depends only on the bit's distance from the end.
     /// </summary>
-    /// <param name="error">The bits in which the checksum has changed.</param>
+    /// <param name="syndrome">The bits in which the checksum has changed.</param>
     /// <param name="length">The number of checked bytes.</param>
-    public static int FindFlippedByte(uint error, int length)
+    public static int FindFlippedByte(uint syndrome, int length)
     {
         uint change = 1;
         for (long bit = (8L * length) - 1; bit >= 0; bit--)
         {
             change = (change >> 1) ^ ((change & 1) * Polynomial);
-            if (change == error)
+            if (change == syndrome)
                 return (int)(bit / 8);
         }
 

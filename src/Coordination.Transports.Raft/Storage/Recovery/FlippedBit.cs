@@ -13,7 +13,8 @@ internal static class FlippedBit
     private const int SectorBytes = 512;
 
     /// <summary>Whether the invalid batch at an offset is complete, and would be valid with one other bit.</summary>
-    public static bool IsIn(ReadOnlySpan<byte> segment, int offset, ulong nonce)
+    /// <remarks>Bits are flipped in place and restored, so no other thread may read the segment meanwhile.</remarks>
+    public static bool IsIn(Span<byte> segment, int offset, ulong nonce)
     {
         if (segment.Length - offset < Batch.HeaderBytes)
             return false;
@@ -23,15 +24,16 @@ internal static class FlippedBit
     }
 
     // The checksum covers neither itself nor the fields before it. So each of their bits is tried.
-    private static bool IsInHeader(ReadOnlySpan<byte> segment, int offset, ulong nonce)
+    private static bool IsInHeader(Span<byte> segment, int offset, ulong nonce)
     {
-        byte[] copy = segment.ToArray();
         for (int bit = 0; bit < 8 * Batch.CheckedFrom; bit++)
         {
-            copy[offset + (bit / 8)] ^= (byte)(1 << (bit % 8));
-            if (Batch.IsValid(copy, offset, nonce, out _))
+            (int at, byte mask) = (offset + (bit / 8), (byte)(1 << (bit % 8)));
+            segment[at] ^= mask;
+            bool isValid = Batch.IsValid(segment, offset, nonce, out _);
+            segment[at] ^= mask;
+            if (isValid)
                 return true;
-            copy[offset + (bit / 8)] = segment[offset + (bit / 8)];
         }
 
         return false;
@@ -43,7 +45,8 @@ internal static class FlippedBit
         // chance only to a write that ends inside its last sector, which a disk does not do.
         if (HasBlankSector(batch, offset))
             return false;
-        int flipped = Checksum.FindFlippedByte(Batch.ErrorOf(batch, nonce, offset), batch.Length - Batch.CheckedFrom);
+        uint syndrome = Batch.SyndromeOf(batch, nonce, offset);
+        int flipped = Checksum.FindFlippedByte(syndrome, batch.Length - Batch.CheckedFrom);
 
         // If only zeros follow, the write may have ended before a last byte with a single bit.
         return flipped >= 0 && batch[(Batch.CheckedFrom + flipped)..].ContainsAnyExcept((byte)0);

@@ -108,10 +108,7 @@ public sealed class DamageTests
         disk.Delete("mark");
         string name = Newest(disk);
         byte[] bytes = disk.Files[name].Bytes;
-        ulong nonce = SegmentHeader.Read(bytes, name).Nonce;
-        int last = 0;
-        for (int at = SegmentHeader.Size; Batch.IsValid(bytes, at, nonce, out int length); at += length)
-            last = at;
+        int last = FindLastBatch(disk).Start;
         bytes.AsSpan(last, Batch.HeaderBytes).Clear();
         byte[] left = bytes[..(Array.FindLastIndex(bytes, value => value != 0) + 1)];
 

@@ -39,6 +39,17 @@ internal static class DamagedLog
     public static string Newest(SimulatedDisk disk) =>
         disk.Files.Keys.Where(file => file.StartsWith("log/0", StringComparison.Ordinal)).Max()!; // There is one.
 
+    /// <summary>The offsets at which the last valid batch of the newest segment begins and ends.</summary>
+    public static (int Start, int End) FindLastBatch(SimulatedDisk disk)
+    {
+        byte[] bytes = disk.Files[Newest(disk)].Bytes;
+        ulong nonce = SegmentHeader.Read(bytes, Newest(disk)).Nonce;
+        (int start, int end) = (0, SegmentHeader.Size);
+        while (Batch.IsValid(bytes, end, nonce, out int length))
+            (start, end) = (end, end + length);
+        return (start, end);
+    }
+
     public static RecoveredLog? OpenOrRefuse(SimulatedDisk disk)
     {
         try

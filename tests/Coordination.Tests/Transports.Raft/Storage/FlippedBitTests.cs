@@ -1,3 +1,5 @@
+using System.Buffers.Binary;
+using System.Numerics;
 using Coordination.Raft;
 using Coordination.Testing;
 using Coordination.Transports.Raft.Storage;
@@ -59,6 +61,29 @@ public sealed class FlippedBitTests
         }
     }
 
+    // The last sector holds only the CRC of one bit. A CRC is linear, so the loss of this sector changes the checksum
+    // like a flip in the byte before it.
+    [Fact]
+    public void A_write_that_lacks_its_last_partial_sector_is_dropped_though_the_checksum_names_a_bit()
+    {
+        byte[] payload = [.. Enumerable.Repeat((byte)255, SectorBytes)];
+        (SimulatedDisk disk, int start, int end) = WriteLast(payload);
+        int sector = end / SectorBytes * SectorBytes;
+        Span<byte> lost = payload.AsSpan(sector - disk.Files[Newest(disk)].Bytes.AsSpan().IndexOf(payload));
+        lost.Clear();
+        BinaryPrimitives.WriteUInt32LittleEndian(lost, BitOperations.Crc32C(0, (byte)1));
+        disk = WriteLast(payload).Disk;
+        byte[] bytes = disk.Files[Newest(disk)].Bytes;
+        ulong nonce = SegmentHeader.Read(bytes, Newest(disk)).Nonce;
+
+        bytes.AsSpan(sector..end).Clear();
+
+        uint syndrome = Batch.SyndromeOf(bytes.AsSpan(start..end), nonce, start);
+        int checkedFrom = start + Batch.CheckedFrom;
+        Assert.Equal(sector - 1, checkedFrom + Checksum.FindFlippedByte(syndrome, end - checkedFrom));
+        Assert.Equal(1, Open(disk).Last.Index);
+    }
+
     /// <summary>Writes a log of two entries without a mark. Returns the place of the second one's batch.</summary>
     private static (SimulatedDisk Disk, int Start, int End) WriteLast(byte[] payload)
     {
@@ -71,11 +96,7 @@ public sealed class FlippedBitTests
         }
 
         disk.Delete(DurableMark.Name);
-        byte[] bytes = disk.Files[Newest(disk)].Bytes;
-        ulong nonce = SegmentHeader.Read(bytes, Newest(disk)).Nonce;
-        (int start, int end) = (0, SegmentHeader.Size);
-        while (Batch.IsValid(bytes, end, nonce, out int length))
-            (start, end) = (end, end + length);
+        (int start, int end) = FindLastBatch(disk);
         return (disk, start, end);
     }
 }

@@ -28,4 +28,10 @@ public sealed class FaultScheduleExampleTests
             },
             options: new FaultScheduleOptions { Kinds = [FaultKind.Pause, FaultKind.Partition] }));
     }
+
+    // Hides FsCheck's class. The example must stay as it is documented, but draw from the seed of the commit.
+    private static class Config
+    {
+        public static FsCheck.Config QuickThrowOnFailure => SeededChecks.Quick;
+    }
 }

@@ -72,7 +72,7 @@ public sealed class NothingHeldTests
     public void A_property_needs_a_holding()
     {
         Exception broken = Assert.ThrowsAny<Exception>(() =>
-            Check.One(Config.QuickThrowOnFailure, FaultSchedules.Hold(HoldNothingAsync)));
+            Check.One(SeededChecks.Quick, FaultSchedules.Hold(HoldNothingAsync)));
 
         string first = $"simulation.Play({new FaultSchedule([])}): {Reason}";
         Assert.Contains(first, broken.Message, StringComparison.Ordinal);

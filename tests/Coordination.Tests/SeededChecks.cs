@@ -10,5 +10,9 @@ internal static class SeededChecks
 {
     public static Rnd Seed => new(FreshSeeds.OfCommit);
 
-    public static Config Quick => Config.QuickThrowOnFailure.WithReplay(new Replay(Seed, size: null));
+    public static Config Quick => QuickFrom(FreshSeeds.OfCommit);
+
+    /// <summary>The same settings with another seed, to replay a run.</summary>
+    public static Config QuickFrom(ulong seed) =>
+        Config.QuickThrowOnFailure.WithReplay(new Replay(new Rnd(seed), size: null));
 }

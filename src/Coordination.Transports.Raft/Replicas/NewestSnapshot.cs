@@ -49,17 +49,13 @@ internal sealed class NewestSnapshot
         return log;
     }
 
-    /// <summary>
-    /// Returns the result of <see cref="RestoredTree.TryLoad"/> for the snapshot at a position. Returns false if
-    /// another snapshot was loaded.
-    /// </summary>
-    public bool TryTake(LogPosition position, out RestoredTree? tree, out string? fault)
-    {
-        (tree, fault) = position == _position ? _loaded.Result : default;
-        return position == _position;
-    }
-
     /// <summary>Returns the tree if the snapshot is valid and a log continues it; else null.</summary>
     public RestoredTree? FindFor(RecoveredLog log) =>
         log.Holds(_position) && _loaded.TryGet(out (RestoredTree? Tree, string?) loaded) ? loaded.Tree : null;
+
+    /// <summary>
+    /// Returns the fault of the snapshot at a position; null if it has none, or if it is not this snapshot. Throws if
+    /// loading this snapshot has thrown.
+    /// </summary>
+    public string? FaultOf(LogPosition position) => position == _position ? _loaded.Result.Fault : null;
 }

@@ -49,7 +49,8 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
 
         string? Try(LogPosition position, IStorageFile file)
         {
-            if (newest?.TryTake(position, out loaded, out string? fault) != true)
+            string? fault = newest?.FaultOf(position);
+            if (fault is null)
                 loaded = TryLoad(file, position, out fault);
             return fault;
         }

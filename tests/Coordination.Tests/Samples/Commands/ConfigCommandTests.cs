@@ -16,16 +16,19 @@ public sealed class ConfigCommandTests : CommandTests
         ("raw", "a: b", """{"document":"a: b"}"""),
     ];
 
-    private readonly string _folder = Directory.CreateTempSubdirectory("coordination-config-").FullName;
+    // Created on first use: a test that is skipped for lack of a server is constructed, but never disposed.
+    private DirectoryInfo? _folder;
 
     public static TheoryData<string, string, string> Documents => [.. TestScale.Rows(oneIn: 4, All)];
 
     public static TheoryData<string> WaitsMs => [.. TestScale.Rows(oneIn: 2, ["1", "700"])];
 
+    private string Folder => (_folder ??= Directory.CreateTempSubdirectory("coordination-config-")).FullName;
+
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
-        Directory.Delete(_folder, recursive: true);
+        _folder?.Delete(recursive: true);
     }
 
     [Theory, MemberData(nameof(Documents))]
@@ -89,7 +92,7 @@ public sealed class ConfigCommandTests : CommandTests
     [Theory, MemberData(nameof(WaitsMs))]
     public async Task Without_a_server_the_file_speaks_at_once(string waitMs)
     {
-        string file = Path.Combine(_folder, "common.yml");
+        string file = Path.Combine(Folder, "common.yml");
         await File.WriteAllTextAsync(file, "a: kept", TestContext.Current.CancellationToken);
 
         Server.Proxy.Cut();
@@ -108,7 +111,7 @@ public sealed class ConfigCommandTests : CommandTests
         TestScale.SkipIfQuick();
         await using CoordinationClient client = await Server.ConnectAsync();
         await client.CreateAsync("/common.yml", "a: 1"u8.ToArray());
-        string file = Path.Combine(_folder, "common.yml");
+        string file = Path.Combine(Folder, "common.yml");
         Process config = StartConfig("--path", "/common.yml", "--fallback", file);
         Assert.Equal("ready", Name(await EventAsync(config)));
         Assert.Equal(("config", 0), Kind(await EventAsync(config)));

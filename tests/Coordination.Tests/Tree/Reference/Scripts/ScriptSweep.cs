@@ -23,7 +23,7 @@ internal static class ScriptSweep
             : FreshSeeds.OfCommit;
         TestLog.Print($"{what}: {scaled} scripts of seed {seed}.");
         Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(scaled).WithReplay(new Replay(new Rnd(seed), size: null)),
+            SeededChecks.QuickFrom(seed).WithMaxTest(scaled),
             Prop.ForAll(ScriptGenerator.Scripts(options), script =>
             {
                 string? difference = findDifference(script);

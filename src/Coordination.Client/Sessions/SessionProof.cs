@@ -10,11 +10,8 @@ internal sealed class SessionProof
     private SessionTimes _times;
     private bool _isReadOnly;
 
-    // Whether any server of the session has shown itself as one of this library. A plain connection does not show it.
-    private bool _isOfThisLibrary;
-
-    // The session is on an ensemble of this library, and its server has no quorum. The other servers may have ended it
-    // and granted its leases to others, so no answer of this server proves it.
+    // The session has moved to a server without a quorum. The other servers may have ended it and granted its leases to
+    // others, so no answer of this server proves it.
     private bool _isUnproven;
 
     // Whether the session has leases, so that only committed writes may prove it; and whether they do.
@@ -34,8 +31,7 @@ internal sealed class SessionProof
     {
         bool isShorter = times.ValidFor < _times.ValidFor;
         bool isInForce = !isNew && askedAt < ValidUntil;
-        _isOfThisLibrary = times.Chain is null || (_isOfThisLibrary && !isNew);
-        _isUnproven = isReadOnly && isInForce && _isOfThisLibrary;
+        _isUnproven = isReadOnly && isInForce;
         _times = times;
         _isReadOnly = isReadOnly;
         _commitDue = long.MinValue;

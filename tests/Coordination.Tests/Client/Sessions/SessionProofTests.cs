@@ -24,6 +24,22 @@ public sealed class SessionProofTests
         Assert.Equal(proven, _proof.ValidUntil);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_read_only_server_proves_no_session_that_has_only_had_plain_connections(bool isNew)
+    {
+        var proof = new SessionProof();
+        proof.Begin(Plain, askedAt: 1_000, isNew, isReadOnly: false);
+        proof.Answered(now: 1_000, sentAt: 1_000, isCommitted: true);
+        long proven = proof.ValidUntil;
+
+        proof.Begin(Plain, askedAt: 2_000, isNew: false, isReadOnly: true);
+        proof.Answered(now: 3_000, sentAt: 3_000, isCommitted: false);
+
+        Assert.Equal(proven, proof.ValidUntil);
+    }
+
     [Fact]
     public void The_commits_of_an_earlier_plain_connection_do_not_end_it()
     {

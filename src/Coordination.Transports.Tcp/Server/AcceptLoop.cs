@@ -31,10 +31,14 @@ internal sealed class AcceptLoop(
         PolledListener? polled = IsPolled ? new PolledListener(listener, stopping) : null;
         var yields = new YieldCounter(most: Listening.Backlog);
         TimeSpan pause = ShortestPause;
+        bool isElsewhere = true;
         while (!stopping.IsCancellationRequested)
         {
             try
             {
+                if (isElsewhere && polled is not null)
+                    await polled.ToPoller();
+                isElsewhere = false;
                 ValueTask<Socket> accepting = polled is null ? listener.AcceptAsync(stopping) : polled.AcceptAsync();
                 yields.Count(hasToWait: !accepting.IsCompleted);
                 Serve(await accepting.ConfigureAwait(false));
@@ -50,6 +54,7 @@ internal sealed class AcceptLoop(
             {
                 Tell(error);
                 await PauseAsync(pause, stopping).ConfigureAwait(false);
+                isElsewhere = true;
                 pause = pause * 2 < LongestPause ? pause * 2 : LongestPause;
             }
         }

@@ -13,6 +13,7 @@ internal sealed class AsyncGate(IWorkScheduler scheduler) : IValueTaskSource, IT
     private ManualResetValueTaskSourceCore<bool> _core;
     private Action<object?>? _continuation;
     private object? _state;
+    private int _arrivals;
 
     /// <summary>Whether the loop waits, or is about to.</summary>
     public bool IsShut { get; private set; }
@@ -20,6 +21,7 @@ internal sealed class AsyncGate(IWorkScheduler scheduler) : IValueTaskSource, IT
     public void Shut()
     {
         _core.Reset();
+        _arrivals = 0;
         IsShut = true;
     }
 
@@ -29,6 +31,7 @@ internal sealed class AsyncGate(IWorkScheduler scheduler) : IValueTaskSource, IT
             return;
         IsShut = false;
         _core.SetResult(true);
+        Arrive();
     }
 
     public ValueTask WaitAsync() => new(this, _core.Version);
@@ -41,11 +44,17 @@ internal sealed class AsyncGate(IWorkScheduler scheduler) : IValueTaskSource, IT
         Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags)
     {
         (_continuation, _state) = (continuation, state);
-        _core.OnCompleted(static gate => ((AsyncGate)gate!).Post(), this, token, flags); // Not null: handed over here.
+        Arrive();
     }
 
     void IThreadPoolWorkItem.Execute() => _continuation!(_state); // Not null: the loop waits.
 
-    // Whoever opens the gate holds a lock, so the loop continues elsewhere.
-    private void Post() => scheduler.Post(this);
+    // The opening and the waiting loop come in any order, and the second one posts. If the opening is first, .NET would
+    // continue the loop on the thread pool, which may be full. Whoever opens the gate holds a lock, so the loop never
+    // continues on that stack.
+    private void Arrive()
+    {
+        if (Interlocked.Increment(ref _arrivals) == 2)
+            scheduler.Post(this);
+    }
 }

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Coordination.Protocol;
+using Coordination.Work;
 
 namespace Coordination.Transports.Tcp.Streams;
 
@@ -159,6 +160,10 @@ internal sealed class SendBuffer
     {
         try
         {
+            // On the signalling thread no wait can end while it is being awaited. .NET would continue such a wait on
+            // the thread pool, which may be full.
+            if (_room is not null)
+                await new LaterTurn(_room.Scheduler);
             do
             {
                 ReadOnlyMemory<byte> left = Leaving[sent..];

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Coordination.Work;
 
 namespace Coordination.Transports.Tcp.Server.Polling;
 
@@ -14,6 +15,12 @@ internal sealed class PolledListener(Socket listener, CancellationToken stopping
 
     private PolledSocket? _polled; // Null until the first call that could begin to poll.
     private int _left; // How many clients may be accepted before others have their turn.
+
+    /// <summary>
+    /// Continues on the poller's thread. Elsewhere, an accept could end while it is being awaited. .NET would then
+    /// continue on the thread pool, which may be full.
+    /// </summary>
+    public LaterTurn ToPoller() => new((_polled ??= Begin()).Scheduler);
 
     /// <summary>Accepts the next client.</summary>
     /// <exception cref="OperationCanceledException">It is stopping.</exception>

@@ -43,7 +43,6 @@ public sealed class OwnThreadsTests
     private static void AskWithFullPool()
     {
         TcpWorld world = TcpWorld.Start(options => options.UsesOwnThreads = true);
-        Open(world).Dispose(); // Since then the server accepts on its own thread.
         using var full = new FullPool();
 
         using Socket client = Open(world);

@@ -30,8 +30,8 @@ if (args is [])
 if (args is ["bare", var port, var threads, var dataLength, .. var durable])
 {
     // Started by this program itself.
-    bool syncsApart = durable is [_, "apart"];
-    BareServer.Run(Number(port), Number(threads), Number(dataLength), durable.FirstOrDefault(), syncsApart);
+    BareSyncs syncs = durable is [_, var way] ? Enum.Parse<BareSyncs>(way) : BareSyncs.InTurn;
+    BareServer.Run(Number(port), Number(threads), Number(dataLength), durable.FirstOrDefault(), syncs);
     return 0;
 }
 

@@ -18,15 +18,25 @@ internal sealed partial class BareLog : IDisposable
     /// <summary>Creates the file in a folder. Disposing the log deletes the file.</summary>
     public BareLog(string folder)
     {
-        _file = File.OpenHandle(
-            Path.Combine(folder, $"coordination-load-{Guid.NewGuid():N}.log"),
-            FileMode.CreateNew, FileAccess.Write, FileShare.None, FileOptions.DeleteOnClose);
+        _file = CreateFile(folder);
 
         // Page by page, as a larger write makes larger units in the kernel's cache, whose syncs take longer.
         byte[] page = new byte[Environment.SystemPageSize];
         for (long offset = 0; offset < FileBytes; offset += page.Length)
             RandomAccess.Write(_file, page, offset);
-        Sync();
+        Sync(_file);
+    }
+
+    /// <summary>Creates an empty file, which is deleted when it is closed.</summary>
+    public static SafeFileHandle CreateFile(string folder) => File.OpenHandle(
+        Path.Combine(folder, $"coordination-load-{Guid.NewGuid():N}.log"),
+        FileMode.CreateNew, FileAccess.Write, FileShare.None, FileOptions.DeleteOnClose);
+
+    /// <summary>Returns when the data of a file is durable.</summary>
+    public static void Sync(SafeFileHandle file)
+    {
+        if (SyncData(file) != 0)
+            throw new Win32Exception(Marshal.GetLastPInvokeError());
     }
 
     /// <summary>Returns when the batch is durable.</summary>
@@ -36,16 +46,10 @@ internal sealed partial class BareLog : IDisposable
             _offset = 0;
         RandomAccess.Write(_file, batch, _offset);
         _offset += batch.Length;
-        Sync();
+        Sync(_file);
     }
 
     public void Dispose() => _file.Dispose();
-
-    private void Sync()
-    {
-        if (SyncData(_file) != 0)
-            throw new Win32Exception(Marshal.GetLastPInvokeError());
-    }
 
     [LibraryImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
     private static partial int SyncData(SafeFileHandle file);

@@ -9,7 +9,7 @@ using Coordination.Load.Servers;
 namespace Coordination.Load.Disks;
 
 /// <summary>
-/// Compares the sets of our durable server with the limit of its disk, and does the same for two bare servers.
+/// Compares the sets of our durable server with the limit of its disk, and does the same for three bare servers.
 /// <para>
 /// The <em>disk alone</em> is a <see cref="BareLog"/> that commits batches back to back. Each batch has as many bytes
 /// as the server's mean batch of the same round. It has no clients, so it never waits for a request and has all cores
@@ -17,8 +17,8 @@ namespace Coordination.Load.Disks;
 /// </para>
 /// <para>
 /// The <em>bare servers</em> have the same clients as ours, so they pay for round trips and share the cores with the
-/// generator. One receives and syncs in turn, and the other does both at once. Each is compared with the disk alone at
-/// its own batch, and our server is compared with each.
+/// generator. One receives and syncs in turn, and the second does both at once. The third also prepares new segments,
+/// as our log must. Each is compared with the disk alone at its own batch, and our server is compared with each.
 /// </para>
 /// </summary>
 /// <param name="name">The comparison's name.</param>
@@ -36,10 +36,17 @@ internal sealed class DiskLimitComparison(string name, double share) : IComparis
         await using LoadServer ours = await LoadServer.StartAsync(ServerKind.OursDurable, context.Servers);
         await using LoadServer bare = await LoadServer.StartAsync(ServerKind.BareDurable, context.Servers);
         await using LoadServer apart = await LoadServer.StartAsync(ServerKind.BareDurableApart, context.Servers);
+        await using LoadServer segments =
+            await LoadServer.StartAsync(ServerKind.BareDurableWithSegments, context.Servers);
         using var disk = new BareLog(context.Servers.ZooKeeperData);
         int requestBytes = RequestFrames.SetFrame(Loads[0].Znode(0), new byte[Loads[0].DataLength]).Length;
         Contestant[] all =
-            [new(ours, await RecordBytesAsync(ours, Loads[0])), new(bare, requestBytes), new(apart, requestBytes)];
+        [
+            new(ours, await RecordBytesAsync(ours, Loads[0])),
+            new(bare, requestBytes),
+            new(apart, requestBytes),
+            new(segments, requestBytes),
+        ];
         foreach ((LoadServer server, _) in all)
         {
             TimeSpan time = server == ours ? context.FirstWarmUp : context.WarmUp;

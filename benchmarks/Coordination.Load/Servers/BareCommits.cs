@@ -13,6 +13,7 @@ namespace Coordination.Load.Servers;
 internal sealed class BareCommits
 {
     private readonly BareLog _log;
+    private readonly BareSegments? _segments;
     private readonly bool _hasThread;
     private readonly object _gate = new();
     private readonly ConcurrentQueue<BareBatch> _durable = [];
@@ -22,12 +23,14 @@ internal sealed class BareCommits
     private long _syncs;
     private TimeSpan _syncing;
 
-    /// <param name="log">The log.</param>
-    /// <param name="wake">Wakes the server's thread after a sync by a second thread; null for no second thread.</param>
-    public BareCommits(BareLog log, Action? wake)
+    /// <param name="folder">The folder for the log.</param>
+    /// <param name="syncs">How the log is written.</param>
+    /// <param name="wake">Wakes the server's thread after a sync by a second thread.</param>
+    public BareCommits(string folder, BareSyncs syncs, Action wake)
     {
-        (_log, _hasThread) = (log, wake is not null);
-        if (wake is not null)
+        (_log, _hasThread) = (new BareLog(folder), syncs != BareSyncs.InTurn);
+        _segments = syncs == BareSyncs.WithSegments ? new BareSegments(folder) : null;
+        if (_hasThread)
             new Thread(() => SyncForEver(wake)) { IsBackground = true }.Start();
     }
 
@@ -79,6 +82,7 @@ internal sealed class BareCommits
         long began = Stopwatch.GetTimestamp();
         _log.Commit(batch.Requests);
         (_records, _syncs, _syncing) = (_records + batch.Count, _syncs + 1, _syncing + Stopwatch.GetElapsedTime(began));
+        _segments?.Use(batch.Requests.Length);
         _durable.Enqueue(batch);
     }
 }

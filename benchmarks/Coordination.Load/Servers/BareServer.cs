@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using Coordination.Load.Disks;
 using Coordination.Load.Raw;
 using Coordination.Protocol;
 using Coordination.Requests;
@@ -33,9 +32,9 @@ internal sealed class BareServer
     private volatile bool _isWatched;
     private int _changes;
 
-    private BareServer(int port, BareAnswers answers, string? folder, bool syncsApart)
+    private BareServer(int port, BareAnswers answers, string? folder, BareSyncs syncs)
     {
-        _commits = folder is null ? null : new BareCommits(new BareLog(folder), syncsApart ? _epoll.Wake : null);
+        _commits = folder is null ? null : new BareCommits(folder, syncs, _epoll.Wake);
         _answers = answers;
         _listener = RawSocket.Listen(port);
         _epoll.Watch(_listener, _listener.Descriptor);
@@ -46,12 +45,12 @@ internal sealed class BareServer
     /// <param name="threads">The number of threads. The kernel distributes the connections over them.</param>
     /// <param name="dataLength">The length of the data that every get returns, in bytes.</param>
     /// <param name="folder">The folder for the log; null for none.</param>
-    /// <param name="syncsApart">Whether a further thread writes and syncs the log.</param>
-    public static void Run(int port, int threads, int dataLength, string? folder, bool syncsApart)
+    /// <param name="syncs">How the log is written.</param>
+    public static void Run(int port, int threads, int dataLength, string? folder, BareSyncs syncs)
     {
         var answers = new BareAnswers(dataLength);
         BareServer[] all =
-            [.. Enumerable.Range(0, threads).Select(_ => new BareServer(port, answers, folder, syncsApart))];
+            [.. Enumerable.Range(0, threads).Select(_ => new BareServer(port, answers, folder, syncs))];
         foreach (BareServer one in all)
             one._all = all;
         Thread[] running = [.. all.Select(one => new Thread(one.Serve))];

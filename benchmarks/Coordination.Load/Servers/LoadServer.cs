@@ -99,7 +99,8 @@ internal sealed class LoadServer : IAsyncDisposable
         long began = Stopwatch.GetTimestamp();
         var server = new LoadServer(NameOf(kind, parent), endPoint, Run(start, folder))
         {
-            HasZnodes = kind is not (ServerKind.Bare or ServerKind.BareDurable or ServerKind.BareDurableApart),
+            HasZnodes = kind is not (ServerKind.Bare or ServerKind.BareDurable or ServerKind.BareDurableApart
+                or ServerKind.BareDurableWithSegments),
             DataDirectory = ServerProgram.DataDirectory(folder.FullName),
         };
         if (!server.WaitForSession(began))
@@ -190,6 +191,7 @@ internal sealed class LoadServer : IAsyncDisposable
         ServerKind.Bare => "bare server",
         ServerKind.BareDurable => $"bare server on {data.TrimEnd('/')}",
         ServerKind.BareDurableApart => "bare server, two threads",
+        ServerKind.BareDurableWithSegments => "bare server, segments",
         _ => $"ZooKeeper on {data.TrimEnd('/')}",
     };
 

@@ -24,6 +24,9 @@ internal enum ServerKind
     /// <summary>The same, with a second thread that only writes and syncs.</summary>
     BareDurableApart,
 
+    /// <summary>The same, and it fills new files with zeros as fast as its log grows.</summary>
+    BareDurableWithSegments,
+
     /// <summary>A single Apache ZooKeeper, with its data on the file system of temporary files.</summary>
     ZooKeeper,
 

@@ -23,7 +23,8 @@ internal static class ServerProgram
         ServerKind.OursDurableAot => Quiet(AotBinary(options), [.. OursArguments(port), .. DataArguments(folder)]),
         ServerKind.Bare => Bare(options.Plan, port),
         ServerKind.BareDurable => Bare(options.Plan, port, folder),
-        ServerKind.BareDurableApart => Bare(options.Plan, port, folder, "apart"),
+        ServerKind.BareDurableApart => Bare(options.Plan, port, folder, nameof(BareSyncs.Apart)),
+        ServerKind.BareDurableWithSegments => Bare(options.Plan, port, folder, nameof(BareSyncs.WithSegments)),
         _ => Quiet("java", ZooKeeperArguments(options, port, folder)),
     };
 

@@ -3,7 +3,7 @@ using Coordination.Testing;
 
 namespace Coordination.Simulation.Tests.Recipes;
 
-/// <summary>Clients and recipes above three replicas.</summary>
+/// <summary>Clients and recipes above three replicas, and clients above five.</summary>
 public sealed class ReplicatedRecipeTests
 {
     private static readonly bool IsThorough = TestScale.Factor > 1;
@@ -30,5 +30,12 @@ public sealed class ReplicatedRecipeTests
         // Without a commit's seed, these must not repeat the fixed ones.
         ulong first = FreshSeeds.OfCommit + 1_000_000;
         return Sweep.RunAsync("Clients above replicas, fresh", 10, World.RunAboveClusterAsync, World.Options, first);
+    }
+
+    [Fact]
+    public Task Clients_above_five_replicas_keep_every_promise()
+    {
+        TestScale.SkipIfQuick();
+        return Sweep.RunAsync("Clients above five replicas", 5, World.RunAboveFiveAsync, World.Options);
     }
 }

@@ -52,7 +52,11 @@ internal static class World
 
     /// <summary>The same above three replicas.</summary>
     public static Task RunAboveClusterAsync(Testing.Simulation simulation) =>
-        RunAsync(simulation, log: null, isReplicated: true);
+        RunAsync(simulation, log: null, replicas: 3);
+
+    /// <summary>The same above five replicas.</summary>
+    public static Task RunAboveFiveAsync(Testing.Simulation simulation) =>
+        RunAsync(simulation, log: null, replicas: 5);
 
     /// <summary>The same, and some connections reach the ensemble by ZooKeeper's plain handshake.</summary>
     public static Task RunWithPlainHandshakesAsync(Testing.Simulation simulation) =>
@@ -60,7 +64,7 @@ internal static class World
 
     /// <summary>The same with plain handshakes, above three replicas that serve reads without a quorum.</summary>
     public static Task RunAboveClusterWithPlainHandshakesAsync(Testing.Simulation simulation) =>
-        RunAsync(simulation, log: null, isReplicated: true, hasPlainHandshakes: true, allowsReadOnly: true);
+        RunAsync(simulation, log: null, replicas: 3, hasPlainHandshakes: true, allowsReadOnly: true);
 
     /// <summary>The same above a log that commits later, refuses, and loses what it has.</summary>
     public static Task RunAboveLateLogAsync(Testing.Simulation simulation)
@@ -76,12 +80,12 @@ internal static class World
     private static async Task RunAsync(
         Testing.Simulation simulation,
         LogFaults? log,
-        bool isReplicated = false,
+        int replicas = 0,
         bool hasPlainHandshakes = false,
         bool allowsReadOnly = false)
     {
         SeededRandom random = simulation.Random;
-        StartEnsemble(simulation, log, isReplicated, hasPlainHandshakes, allowsReadOnly);
+        StartEnsemble(simulation, log, replicas, hasPlainHandshakes, allowsReadOnly);
         int steps = random.Next(10, 40);
         bool areSessionsEnded = random.Chance(0.2);
 
@@ -127,7 +131,7 @@ internal static class World
     }
 
     private static void StartEnsemble(
-        Testing.Simulation simulation, LogFaults? log, bool isReplicated, bool hasPlainHandshakes, bool allowsReadOnly)
+        Testing.Simulation simulation, LogFaults? log, int replicas, bool hasPlainHandshakes, bool allowsReadOnly)
     {
         SeededRandom random = simulation.Random;
         Faults faults = random.Next(3) switch
@@ -143,7 +147,7 @@ internal static class World
         EnsembleOptions options = EnsembleOptions(random);
         if (log is not null)
             (options.ReplayedAtOnce, options.CaughtUpAtOnce) = (3, 1); // Who was away takes several turns, or waits.
-        if (!isReplicated)
+        if (replicas == 0)
         {
             simulation.InMemory(faults, options, remembersAnswers: hasPlainHandshakes || random.Chance(0.75));
             return;
@@ -151,7 +155,7 @@ internal static class World
 
         faults.CrashesPerMinute = 1;
         faults.ReplacementsPerMinute = 1;
-        simulation.Cluster(3, faults, replica =>
+        simulation.Cluster(replicas, faults, replica =>
         {
             (replica.ReapInterval, replica.Limits) = (options.ReapInterval, options.Limits);
             replica.ReadOnlyWithoutQuorum = allowsReadOnly;

@@ -50,7 +50,7 @@ internal sealed class ServerFlags
     private ServerFlags(ILogger logger, bool isDurable)
     {
         _logger = logger;
-        Ensemble = isDurable ? new RaftReplicaOptions() : new InMemoryEnsembleOptions();
+        Ensemble = isDurable ? new RaftReplicaOptions { RefuseDamagedSnapshot = true } : new InMemoryEnsembleOptions();
     }
 
     /// <summary>The ensemble's options; with a directory, <see cref="RaftReplicaOptions"/>.</summary>

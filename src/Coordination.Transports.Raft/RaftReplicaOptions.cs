@@ -36,6 +36,12 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     public bool EnforceQuota { get; set; }
 
     /// <summary>
+    /// Whether a start fails if the newest snapshot is damaged or cannot be read. Otherwise the replica logs a warning,
+    /// and starts from the snapshot before it and the log. Nothing is lost either way. Default: false.
+    /// </summary>
+    public bool RefuseDamagedSnapshot { get; set; }
+
+    /// <summary>
     /// Whether clients may read from this replica while it finds no majority. The data may be old, so clients must
     /// allow it with <c>CoordinationClientOptions.AcceptsReadOnly</c>. Default: false.
     /// </summary>

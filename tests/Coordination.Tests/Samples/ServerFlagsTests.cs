@@ -65,6 +65,10 @@ public sealed class ServerFlagsTests
         Assert.False(Assert.IsType<RaftReplicaOptions>(Parse([.. replica, "--reconfig"]).Ensemble).FixedPeers);
     }
 
+    [Fact]
+    public void A_damaged_snapshot_ends_the_start() =>
+        Assert.True(Assert.IsType<RaftReplicaOptions>(Parse("--data", "d").Ensemble).RefuseDamagedSnapshot);
+
     [Theory]
     [InlineData("--peer-secret-file")]
     [InlineData("--restore")]

@@ -51,32 +51,6 @@ public sealed class RaftReplicaTests : IDisposable
     }
 
     [Fact]
-    public async Task A_damaged_snapshot_is_left_out_for_the_one_before_it()
-    {
-        var options = new RaftReplicaOptions { Directory = _directory, Snapshots = new SnapshotPolicy(Entries: 20) };
-        string snapshots = Path.Combine(_directory, "snap");
-        int written = 0;
-        await using (RaftReplica first = RaftReplica.Start(options))
-        {
-            await using CoordinationClient client = await CoordinationClient.ConnectAsync(first.Transport);
-            for (; written < 50 || Directory.GetFiles(snapshots, "*.snap").Length < 2; written++)
-                await client.CreateAsync($"/{written}");
-        }
-
-        string newest = Directory.GetFiles(snapshots, "*.snap").Max(StringComparer.Ordinal)!; // Not null: see above.
-        byte[] bytes = await File.ReadAllBytesAsync(newest);
-        bytes[^100] ^= 1;
-        await File.WriteAllBytesAsync(newest, bytes);
-        var log = new RecordingLogger();
-        options.LoggerFactory = log;
-        await using RaftReplica second = RaftReplica.Start(options);
-
-        Assert.Equal(4 + written, second.Ensemble.ZnodeCount);
-        string fault = $"{newest} is damaged: at offset";
-        Assert.Contains(log.Lines, line => line.Text.Contains(fault, StringComparison.Ordinal));
-    }
-
-    [Fact]
     public async Task One_that_fails_while_it_starts_holds_its_directory_until_all_of_it_has_ended()
     {
         const int commands = 1_100; // More than are applied at once.

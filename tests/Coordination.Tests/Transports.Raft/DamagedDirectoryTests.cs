@@ -1,0 +1,122 @@
+using Coordination.Testing;
+using Coordination.Tests.Ensemble;
+using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Replicas;
+
+namespace Coordination.Tests.Transports.Raft;
+
+/// <summary>A directory on the machine's disk, with two snapshots and a log, in which a byte has changed.</summary>
+public sealed class DamagedDirectoryTests : IAsyncLifetime
+{
+    private readonly string _root = Directory.CreateTempSubdirectory("coordination-damaged-").FullName;
+    private int _znodes;
+
+    private string Sound => Path.Combine(_root, "sound");
+
+    private string NewestSnapshot => SnapshotsOf(Sound).Max(StringComparer.Ordinal)!; // Not null: there are two.
+
+    public async ValueTask InitializeAsync()
+    {
+        var options = new RaftReplicaOptions { Directory = Sound, Snapshots = new SnapshotPolicy(Entries: 20) };
+        await using RaftReplica replica = RaftReplica.Start(options);
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport);
+        for (int i = 0; i < 50 || SnapshotsOf(Sound).Length < 2; i++)
+            await client.CreateAsync($"/{i}");
+        _znodes = replica.Ensemble.ZnodeCount;
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        Directory.Delete(_root, recursive: true);
+        return ValueTask.CompletedTask;
+    }
+
+    [Fact]
+    public async Task A_damaged_snapshot_is_left_out_for_the_one_before_it()
+    {
+        string newest = NewestSnapshot;
+        Change(newest, static _ => ^100);
+        var log = new RecordingLogger();
+
+        await using RaftReplica replica =
+            RaftReplica.Start(new RaftReplicaOptions { Directory = Sound, LoggerFactory = log });
+
+        Assert.Equal(_znodes, replica.Ensemble.ZnodeCount);
+        string fault = $"{newest} is damaged: at offset";
+        Assert.Contains(log.Lines, line => line.Text.Contains(fault, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task On_request_it_is_refused_until_the_file_is_moved_away()
+    {
+        string newest = NewestSnapshot;
+        Change(newest, static _ => ^100);
+        var options = new RaftReplicaOptions { Directory = Sound, RefuseDamagedSnapshot = true };
+
+        for (int start = 0; start < 2; start++)
+        {
+            IOException refused = Assert.ThrowsAny<IOException>(() => RaftReplica.Start(options));
+            Assert.Contains($"{newest} is damaged: at offset", refused.Message, StringComparison.Ordinal);
+        }
+
+        File.Move(newest, Path.Combine(_root, "moved"));
+        await using RaftReplica replica = RaftReplica.Start(options);
+
+        Assert.Equal(_znodes, replica.Ensemble.ZnodeCount);
+    }
+
+    [Fact]
+    public async Task After_a_change_of_any_file_a_start_names_it_or_has_all_znodes()
+    {
+        TestScale.SkipIfQuick();
+        var random = new SeededRandom(FreshSeeds.OfCommit);
+        string[] names =
+        [
+            .. Directory.GetFiles(Sound, "*", SearchOption.AllDirectories)
+                .Select(file => Path.GetRelativePath(Sound, file))
+                .Where(static name => Path.GetFileName(name) is not ("lock" or "next"))
+                .Order(StringComparer.Ordinal),
+        ];
+        for (int i = 0; i < names.Length * TestScale.Factor; i++)
+        {
+            string copy = Copy(names, Path.Combine(_root, $"{i}"));
+            string changed = Path.Combine(copy, names[i % names.Length]);
+            Change(changed, written => random.Next(written));
+            try
+            {
+                await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions { Directory = copy });
+                Assert.Equal(_znodes, replica.Ensemble.ZnodeCount);
+            }
+            catch (IOException refused)
+            {
+                Assert.Contains(changed, refused.Message, StringComparison.Ordinal);
+            }
+
+            Directory.Delete(copy, recursive: true);
+        }
+    }
+
+    private static string[] SnapshotsOf(string directory) =>
+        Directory.GetFiles(Path.Combine(directory, "snap"), "*.snap");
+
+    /// <param name="file">The file.</param>
+    /// <param name="choose">Chooses the byte, given the length of the file without the zeros at its end.</param>
+    private static void Change(string file, Func<int, Index> choose)
+    {
+        byte[] bytes = File.ReadAllBytes(file);
+        bytes[choose(bytes.AsSpan().TrimEnd((byte)0).Length)] ^= 0x55;
+        File.WriteAllBytes(file, bytes);
+    }
+
+    private string Copy(string[] names, string copy)
+    {
+        foreach (string name in names)
+        {
+            var target = new FileInfo(Path.Combine(copy, name));
+            target.Directory?.Create();
+            File.Copy(Path.Combine(Sound, name), target.FullName);
+        }
+
+        return copy;
+    }
+}

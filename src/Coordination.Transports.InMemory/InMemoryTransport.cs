@@ -10,6 +10,8 @@ internal sealed class InMemoryTransport(CoordinationEnsemble ensemble) : ITransp
 
     public bool IsOver => ensemble.IsDisposed;
 
+    public bool HasFailed => ensemble.Failure is not null;
+
     public ITransportConnection Open(IConnectionSink sink) => ensemble.Accept(sink, ConnectionOrigin.InProcess);
 
     public override string ToString() => "the in-memory ensemble";

@@ -10,4 +10,9 @@ internal interface IExplainedTransport
 
     /// <summary>Whether the transport can never connect again.</summary>
     bool IsOver => false;
+
+    /// <summary>
+    /// Whether it leads to an ensemble of this process that has failed. <see cref="Obstacle"/> then has the reason.
+    /// </summary>
+    bool HasFailed => false;
 }

@@ -6,8 +6,8 @@ using Microsoft.Extensions.Logging;
 namespace Coordination.Sessions;
 
 /// <summary>
-/// Knows why no server serves the client, and logs it: once after a while, and at once if it will never end. Everything
-/// but <see cref="Reason"/>, <see cref="Obstacle"/> and <see cref="IsForGood"/> is used inside the client's gate only.
+/// Knows why no server serves the client, and logs it: once after a while, and at once if it will never end. Any thread
+/// can read the properties. The methods are used inside the client's gate only.
 /// </summary>
 internal sealed partial class Outage(LongWaits waits, IReadOnlyList<ITransport> transports, ILogger logger)
 {
@@ -33,6 +33,9 @@ internal sealed partial class Outage(LongWaits waits, IReadOnlyList<ITransport> 
 
     /// <summary>Whether no transport will ever lead to a server again.</summary>
     public bool IsForGood => transports.All(static transport => transport is IExplainedTransport { IsOver: true });
+
+    /// <summary>Whether every transport leads to an ensemble of this process that has failed.</summary>
+    public bool IsByFailure => transports.All(static transport => transport is IExplainedTransport { HasFailed: true });
 
     /// <summary>A connection has ended, or could not be made.</summary>
     public void Closed(CloseReason why) => _last = why;

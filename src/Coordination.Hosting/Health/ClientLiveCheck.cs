@@ -6,5 +6,7 @@ internal sealed class ClientLiveCheck(ICoordinationClient client) : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context, CancellationToken cancellationToken = default) =>
-        Task.FromResult(ClientHealth.Live(client.State));
+        Task.FromResult(client is CoordinationClient { Outage: { IsByFailure: true } outage }
+            ? HealthCheckResult.Unhealthy($"The client cannot recover: {outage.Reason}.")
+            : ClientHealth.Live(client.State));
 }

@@ -10,6 +10,8 @@ internal sealed class ReplicaTransport(CoordinationEnsemble ensemble) : ITranspo
 
     public bool IsOver => ensemble.IsDisposed;
 
+    public bool HasFailed => ensemble.Failure is not null;
+
     public ITransportConnection Open(IConnectionSink sink) => ensemble.Accept(sink, ConnectionOrigin.InProcess);
 
     public override string ToString() => "the replica of this process";

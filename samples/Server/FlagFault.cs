@@ -61,5 +61,11 @@ internal static class FlagFault
             : $"{flag} is '{value}'; it must be {expected}.";
     }
 
+    /// <summary>Names flags in a message of the library, which names options.</summary>
+    public static string OfOptions(string message) => message
+        .Replace("Peers has", "--peers has", StringComparison.Ordinal)
+        .Replace("PeerSecret", "--peer-secret-file", StringComparison.Ordinal)
+        .Replace("PeerTls", "--peer-tls-cert", StringComparison.Ordinal);
+
     private static string Unknown(string flag) => $"{flag} is unknown; --help lists all flags.";
 }

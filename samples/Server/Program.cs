@@ -41,6 +41,7 @@ try
     if (flags.Ensemble is RaftReplicaOptions durable)
         await flags.Stored.FillAsync(durable.Directory, log);
     await using ServedEnsemble served = ServedEnsemble.Start(flags.Ensemble);
+    flags.WarnOfUnauthenticatedPeers(logs.CreateLogger<ServerFlags>());
     using IDisposable? saving = served.Replica is { } replica ? flags.Stored.SaveOnSignal(replica, log) : null;
     await using CoordinationServer server = CoordinationServer.Start(served.Ensemble, flags.Server);
     await using CoordinationServer? secure =
@@ -58,7 +59,7 @@ try
 catch (OptionsValidationException error)
 {
     // Some flags contradict each other, such as --id and --peers.
-    Console.Error.WriteLine(error.Message);
+    Console.Error.WriteLine(FlagFault.OfOptions(error.Message));
     return WrongFlag;
 }
 catch (Exception error) when (error is IOException or UnauthorizedAccessException)

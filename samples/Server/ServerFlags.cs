@@ -103,6 +103,15 @@ internal sealed class ServerFlags
         return flags;
     }
 
+    /// <summary>Warns if replicas do not authenticate each other. The library only informs of it on loopback.</summary>
+    public void WarnOfUnauthenticatedPeers(ILogger logger)
+    {
+        if (Durable is not { Peers.Count: > 0, PeerSecret: null or "", PeerTls: null })
+            return;
+        logger.LogWarning(
+            "Neither --peer-secret-file nor --peer-tls-cert is set. Any program of this machine can act as a replica.");
+    }
+
     private static bool IsOfFile(Exception error) => error is IOException or UnauthorizedAccessException;
 
     /// <summary>Whether a file exists. Throws if it cannot be read.</summary>

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using Coordination.Transports.Tcp.Client;
 
 namespace Coordination.Tests.Samples;
@@ -72,6 +73,21 @@ public sealed class DurableServerTests : IDisposable
         await using (CoordinationClient client = await ConnectAsync(second))
             Assert.NotNull(await client.ExistsAsync("/kept"));
         second.Kill();
+    }
+
+    [Fact]
+    public async Task Peers_without_authentication_are_refused_beyond_loopback_and_the_flags_are_named()
+    {
+        TestScale.SkipIfQuick();
+        string peers = $"1={IPAddress.Any}:{FreePorts.Draw(1)[0]}";
+
+        SampleRun run = await SampleRun.OfAsync("Server", TestContext.Current.CancellationToken,
+            "--client-port", "0", "--data", _directory, "--id", "1", "--peers", peers);
+
+        Assert.Equal((2, ""), (run.ExitCode, run.Output));
+        string line = Assert.Single(run.Errors.Trim().Split('\n'));
+        Assert.StartsWith($"--peers has {peers}", line, StringComparison.Ordinal);
+        Assert.Contains("neither --peer-secret-file nor --peer-tls-cert", line, StringComparison.Ordinal);
     }
 
     private static async Task<CoordinationClient> ConnectAsync(Process server)

@@ -1,10 +1,12 @@
 using System.Security.Cryptography.X509Certificates;
 using Coordination.Ensemble;
 using Coordination.Samples.Server;
+using Coordination.Tests.Ensemble;
 using Coordination.Tests.Transports.Tcp.Tls;
 using Coordination.Transports.InMemory;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Tcp.Tls;
+using Microsoft.Extensions.Logging;
 
 namespace Coordination.Tests.Samples;
 
@@ -54,6 +56,21 @@ public sealed class ServerFlagsTests
         Assert.False(Assert.IsType<RaftReplicaOptions>(Parse("--data", "d").Ensemble).AllowReconfiguration);
         Assert.True(
             Assert.IsType<RaftReplicaOptions>(Parse("--data", "d", "--reconfig").Ensemble).AllowReconfiguration);
+    }
+
+    [Theory]
+    [InlineData("--data d", null, 0)]
+    [InlineData("--data d --id 1 --peers 1=127.0.0.1:7101", "secret", 0)]
+    [InlineData("--data d --id 1 --peers 1=127.0.0.1:7101", null, 1)]
+    public void Peers_without_authentication_give_a_warning(string arguments, string? secret, int warningCount)
+    {
+        var log = new RecordingLogger();
+        ServerFlags flags = Parse(arguments.Split(' '));
+        Assert.IsType<RaftReplicaOptions>(flags.Ensemble).PeerSecret = secret;
+
+        flags.WarnOfUnauthenticatedPeers(log);
+
+        Assert.Equal(warningCount, log.Lines.Count(static line => line.Level == LogLevel.Warning));
     }
 
     [Fact]

@@ -62,7 +62,7 @@ public sealed class RaftReplica : IAsyncDisposable
         : [];
 
     /// <summary>
-    /// Opens the directory and starts serving clients. This takes about one second per million znodes.
+    /// Opens the directory and starts serving clients. This takes one to two seconds per million znodes.
     /// </summary>
     /// <param name="options">The replica's options. Do not change them afterwards.</param>
     /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">

@@ -52,6 +52,9 @@ internal sealed class MemberWorld(Simulation simulation)
     /// <summary>See <see cref="RaftReplicaOptions.FounderCount"/>.</summary>
     public int FounderCount { get; set; } = 3;
 
+    /// <summary>See <see cref="RaftReplicaOptions.FixedPeers"/>. It counts from a replica's next start on.</summary>
+    public bool FixedPeers { get; set; }
+
     public static RaftPeer[] Peers(params byte[] ids) => [.. ids.Select(id => new RaftPeer(id, $"host{id}:1"))];
 
     /// <summary>Starts a replica with what its disk has; a new one with an empty one.</summary>
@@ -77,6 +80,7 @@ internal sealed class MemberWorld(Simulation simulation)
         {
             options.FindPeers = Registry is { } registry ? token => registry(id, token) : null;
             options.FounderCount = FounderCount;
+            options.FixedPeers = FixedPeers;
         };
         IPeers network = Registry is null ? Network.Connect(id) : new AddressedPeers(Network.Connect(id));
         return Replicas[id] = _latest = machine.Start(network, peers);

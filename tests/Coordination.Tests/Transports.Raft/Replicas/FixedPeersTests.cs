@@ -1,0 +1,45 @@
+using Coordination.Testing;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>The repair of a cluster with fixed peers, as the README of <c>samples/Server</c> describes it.</summary>
+public sealed class FixedPeersTests
+{
+    [Fact]
+    public Task A_lost_member_is_replaced_after_restarts_without_fixed_peers() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { FixedPeers = true };
+        await world.StartThreeAsync();
+        await using (CoordinationClient before = await world.ConnectAsync("before", 1))
+            await before.CreateAsync("/kept");
+        await world.StopAsync(3, isLost: true);
+        await Assert.ThrowsAsync<InvalidOperationException>(() => world.RemoveAsync(3, over: 1));
+
+        world.FixedPeers = false;
+        await RestartAsync(world, 1, 2);
+        await world.RemoveAsync(3, over: 1);
+        world.Start(3, 1, 2, 3);
+        await world.AddAsync(3, over: 1);
+
+        // The peers can be fixed again. Without the first member, a write needs the vote of the new one.
+        world.FixedPeers = true;
+        await RestartAsync(world, 1, 2, 3);
+        await world.StopAsync(1);
+        await using (CoordinationClient after = await world.ConnectAsync("after", 3))
+            await after.CreateAsync("/kept/more");
+        Assert.Equal([1, 2, 3], world.VotersOf(3));
+        await world.StopAllAsync();
+    });
+
+    private static async Task RestartAsync(MemberWorld world, params byte[] ids)
+    {
+        foreach (byte id in ids)
+        {
+            await world.StopAsync(id);
+            world.Start(id, 1, 2, 3);
+            while (world.Replicas[id].Ensemble.Mode is null)
+                await world.PassAsync(100);
+        }
+    }
+}

@@ -1,6 +1,6 @@
 // A small application of three processes. Together they are the cluster that it needs: each has a replica of the tree
 // with its own directory. One process sells tickets, and each ticket has a unique number. The process with the leading
-// replica is killed during the work, and the sale goes on without a gap.
+// replica is killed during the work, the sale goes on, and no ticket is sold twice.
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;

@@ -81,9 +81,11 @@ public sealed class ReplicatedSuiteTests
         return rows.OfType<ITheoryDataRow>().Select(row => row.GetData());
     }
 
+    // GetFields leaves out the private fields of base classes.
     private static bool HasClient(Type type) =>
         type.GetFields(BindingFlags.Instance | BindingFlags.NonPublic)
-            .Any(field => field.FieldType == typeof(InMemoryClient));
+            .Any(field => field.FieldType == typeof(InMemoryClient))
+        || (type.BaseType is { } parent && HasClient(parent));
 
     private static bool IsTest(MethodInfo method) =>
         method.GetCustomAttributes().Any(attribute => Marks.Contains(attribute.GetType()));

@@ -23,6 +23,9 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
     /// <summary>The operation that is to fail, and its fault.</summary>
     public (int Step, DiskFault Fault) Plan { get; set; }
 
+    /// <summary>Whether no file can be created, because the process has used up its file handles.</summary>
+    public bool LacksHandles { get; set; }
+
     /// <summary>Called when an operation ends the process.</summary>
     public Action? Stopped { get; init; }
 
@@ -37,6 +40,8 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
     public IStorageFile Create(string name)
     {
         Step(name);
+        if (LacksHandles)
+            throw new StorageException(StorageFault.Failed, $"{Locate(name)} got no handle.") { LacksHandles = true };
         if (_files.TryGetValue(name, out SimulatedFile? file))
         {
             file.Resize(0);

@@ -9,8 +9,7 @@ internal sealed partial class SnapshotTaker
         [LoggerMessage(
             EventIds.NoRoomForSnapshot,
             LogLevel.Warning,
-            "The disk has no room for a snapshot. The next attempt comes when the log has grown as much again. "
-            + "{Reason}")]
-        public static partial void NoRoom(ILogger logger, string reason);
+            "A snapshot could not be written. The next attempt comes when the log has grown as much again. {Reason}")]
+        public static partial void Missed(ILogger logger, string reason);
     }
 }

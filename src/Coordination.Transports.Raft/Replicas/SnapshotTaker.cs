@@ -9,7 +9,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="files">The snapshots on the disk.</param>
 /// <param name="written">Called for each snapshot that is durable.</param>
 /// <param name="time">The clock.</param>
-/// <param name="logger">The logger for snapshots without room on the disk.</param>
+/// <param name="logger">The logger for snapshots without room on the disk, or without a file handle.</param>
 /// <param name="scheduler">The scheduler that runs the actor.</param>
 /// <param name="fail">Called if the actor throws an exception.</param>
 internal sealed partial class SnapshotTaker(
@@ -61,11 +61,11 @@ internal sealed partial class SnapshotTaker(
                 isWritten = TryWrite(header, image);
                 _missed = 0;
             }
-            catch (StorageException error) when (error.Fault == StorageFault.Full)
+            catch (StorageException error) when (error.Fault == StorageFault.Full || error.LacksHandles)
             {
                 if (++_missed == MostMissed)
                     throw;
-                Log.NoRoom(logger, error.Message); // The log has reserved its room, and continues.
+                Log.Missed(logger, error.Message); // The log has reserved its room, and continues.
             }
 
             _isTaking = false;

@@ -8,4 +8,7 @@ internal sealed class StorageException(StorageFault fault, string message, Excep
     : IOException(message, inner)
 {
     public StorageFault Fault { get; } = fault;
+
+    /// <summary>Whether all file handles are used up. That says nothing about the disk, and may pass.</summary>
+    public bool LacksHandles { get; init; }
 }

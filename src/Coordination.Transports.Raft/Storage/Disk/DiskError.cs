@@ -7,6 +7,8 @@ internal static class DiskError
     private const int WindowsDiskFull = unchecked((int)0x80070070);
     private const int WindowsSharingViolation = unchecked((int)0x80070020);
     private const int WindowsWriteProtected = unchecked((int)0x80070013);
+    private const int NoHandleInSystem = 23;
+    private const int NoHandleInProcess = 24;
     private const int NoSpace = 28;
     private const int ReadOnlyFileSystem = 30;
 
@@ -38,7 +40,8 @@ internal static class DiskError
             _ when code == ReadOnly => $"{path} could not be {done}: the file system is read-only.",
             _ => $"{path} could not be {done}: {reason.TrimEnd('.')}.",
         };
-        return new StorageException(fault, message, inner);
+        bool lacksHandles = code is NoHandleInSystem or NoHandleInProcess && !OperatingSystem.IsWindows();
+        return new StorageException(fault, message, inner) { LacksHandles = lacksHandles };
     }
 
     private static StorageFault FaultOf(int code)

@@ -30,6 +30,26 @@ public sealed class MissedSnapshotTests
     });
 
     [Fact]
+    public Task Without_a_file_handle_it_goes_on_too() => Simulation.RunAsync(1, async simulation =>
+    {
+        var preparing = new LaterWork();
+        var world = new ReplicaUnderTest(simulation) { SegmentBytes = 1 << 20, PreparesOn = preparing };
+        await using RunningReplica replica = world.Start();
+        await WriteAsync(simulation, replica, 5);
+        world.Disk.LacksHandles = true;
+
+        preparing.Run();
+        await WriteAsync(simulation, replica, 100);
+        Assert.Contains(world.Log.Lines, line => line.Id == EventIds.DiskShort);
+        Assert.Contains(world.Log.Lines, line => line.Id == EventIds.NoRoomForSnapshot);
+
+        world.Disk.LacksHandles = false;
+        await WriteAsync(simulation, replica, 100);
+        Assert.NotEmpty(world.Disk.List("snap"));
+        Assert.False(replica.Failed.IsCancellationRequested);
+    });
+
+    [Fact]
     public Task Without_room_for_eight_in_a_row_a_replica_ends() => Simulation.RunAsync(1, async simulation =>
     {
         var world = new ReplicaUnderTest(simulation) { SegmentBytes = 1 << 20 };

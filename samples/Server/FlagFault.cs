@@ -25,6 +25,7 @@ internal static class FlagFault
         ["--restore"] = File,
         ["--import"] = Folder,
         ["--import-log"] = Folder,
+        ["--salvage"] = Folder,
         ["--address"] = "an IP address",
         ["--client-port"] = Port,
         ["--tls-port"] = Port,

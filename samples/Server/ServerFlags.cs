@@ -28,7 +28,7 @@ internal sealed class ServerFlags
     private static readonly string[] OfReplicas =
     [
         "--id", "--peers", "--peer-secret-file", "--peer-tls-cert", "--peer-tls-key", "--peer-tls-ca",
-        "--backup", "--restore", "--import", "--import-log",
+        "--backup", "--restore", "--import", "--import-log", "--salvage",
     ];
 
     private readonly ILogger _logger;
@@ -175,6 +175,7 @@ internal sealed class ServerFlags
         "--restore" => CanRead(value) && Is(Stored.Restored = value),
         "--import" => Directory.Exists(value) && Is(Stored.Imported = value),
         "--import-log" => Directory.Exists(value) && Is(Stored.ImportedLog = value),
+        "--salvage" => Directory.Exists(value) && Is(Stored.Salvaged = value),
         "--address" => IPAddress.TryParse(value, out IPAddress? address) && Is(_address = address),
         "--four-letter-words" => TryAllow(value.Split(',')),
         "--tls-cert" => CanRead(value) && Is(_certificate = value),

@@ -18,6 +18,9 @@ internal sealed class StoredData
     /// <summary>Its <c>dataLogDir</c>, if it has one.</summary>
     public string? ImportedLog { get; set; }
 
+    /// <summary>The directory of a stopped replica to salvage; null for none.</summary>
+    public string? Salvaged { get; set; }
+
     /// <summary>The file for a backup at each SIGHUP; null for none.</summary>
     public string? Backup { get; set; }
 
@@ -33,6 +36,10 @@ internal sealed class StoredData
         else if (Imported is not null)
         {
             RaftReplica.ImportZooKeeper(directory, Imported, ImportedLog, logger);
+        }
+        else if (Salvaged is not null)
+        {
+            RaftReplica.SalvageReplica(directory, Salvaged);
         }
     }
 
@@ -57,7 +64,7 @@ internal sealed class StoredData
     private static Zxid Save(RaftReplica replica, Stream file) =>
         replica.BackupAsync(file).AsTask().GetAwaiter().GetResult();
 
-    // The disk is full, or the replica has failed. The server goes on, or reports its own failure.
+    // The disk is full, or the replica does not serve. The server goes on, or reports its own failure.
     private static bool IsOrdinary(Exception error) =>
         error is IOException or UnauthorizedAccessException or InvalidOperationException;
 }

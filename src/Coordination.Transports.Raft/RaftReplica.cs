@@ -154,14 +154,35 @@ public sealed class RaftReplica : IAsyncDisposable
     }
 
     /// <summary>
+    /// Fills an empty directory from that of a stopped replica, after its cluster has lost the majority for good. A
+    /// replica that is started there founds a new cluster, as after <see cref="RestoreAsync"/>. It has every write that
+    /// had reached the survivor's disk, answered or not. For a cluster of several members, salvage the same copy for
+    /// each.
+    /// </summary>
+    /// <param name="directory">
+    /// The <see cref="RaftReplicaOptions.Directory"/>. It is created if it does not exist.
+    /// </param>
+    /// <param name="survivor">The directory of the stopped replica. Its log and snapshots are not changed.</param>
+    /// <returns>The zxid of the last write.</returns>
+    /// <exception cref="IOException">
+    /// The directory is not empty, or that of the survivor is in use, is damaged or has no data.
+    /// </exception>
+    public static Zxid SalvageReplica(string directory, string survivor)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(directory);
+        ArgumentException.ThrowIfNullOrWhiteSpace(survivor);
+        return Salvage.Fill(new DiskStorage(directory), new DiskStorage(survivor));
+    }
+
+    /// <summary>
     /// Writes a backup of everything that the replica has at one moment: znodes, sessions and pending answers. The
-    /// replica serves clients meanwhile. Any member of a cluster can do it.
+    /// replica serves clients meanwhile. Any member of a cluster can do it, while it has a majority.
     /// </summary>
     /// <param name="destination">A file or another stream. It is flushed, not closed.</param>
     /// <param name="cancellationToken">Stops the backup. The part that was written is not usable.</param>
     /// <returns>The zxid of the last change in the backup.</returns>
     /// <exception cref="InvalidOperationException">
-    /// The replica has failed, or has no data yet because it is new.
+    /// The replica has failed, has no majority, or is still catching up. Its data may then be old.
     /// </exception>
     /// <example><code>
     /// await using (FileStream backup = File.Create(file))
@@ -170,9 +191,7 @@ public sealed class RaftReplica : IAsyncDisposable
     public ValueTask<Zxid> BackupAsync(Stream destination, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(destination);
-        if (!_running.HasData || Ensemble.Failure is not null)
-            throw new InvalidOperationException("The replica has failed, or has no data yet.");
-        return Backup.WriteAsync(Ensemble.Capture(), destination, cancellationToken);
+        return Backup.WriteAsync(Backup.CaptureIfServing(Ensemble), destination, cancellationToken);
     }
 
     /// <summary>

@@ -36,8 +36,8 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     public bool EnforceQuota { get; set; }
 
     /// <summary>
-    /// Whether a start fails if the newest snapshot is damaged or cannot be read. Otherwise the replica logs a warning,
-    /// and starts from the snapshot before it and the log. Nothing is lost either way. Default: false.
+    /// Whether a start checks all snapshots, and fails if one is damaged or cannot be read. Otherwise it reads only the
+    /// newest. If that is damaged, it logs a warning, and uses the snapshot before and the log. Default: false.
     /// </summary>
     public bool RefuseDamagedSnapshot { get; set; }
 

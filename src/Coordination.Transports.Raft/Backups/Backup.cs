@@ -1,4 +1,5 @@
 using System.Buffers;
+using Coordination.Ensemble;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Tree;
 using Coordination.Tree.Snapshots;
@@ -11,6 +12,13 @@ namespace Coordination.Transports.Raft.Backups;
 /// </summary>
 internal static class Backup
 {
+    /// <summary>Captures the tree, unless it may be old. An old backup could replace a newer one unnoticed.</summary>
+    public static TreeImage CaptureIfServing(CoordinationEnsemble ensemble) => ensemble.Mode is null or "read-only"
+        ? throw new InvalidOperationException(
+            "The replica has failed, has no majority, or is still catching up, so its data may be old. Try again, or "
+            + "back up another member. If the majority is lost for good, stop this one and salvage its directory.")
+        : ensemble.Capture();
+
     public static async ValueTask<Zxid> WriteAsync(
         TreeImage image, Stream destination, CancellationToken cancellationToken)
     {

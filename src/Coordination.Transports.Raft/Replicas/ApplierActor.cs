@@ -148,10 +148,7 @@ internal sealed class ApplierActor(
     /// </summary>
     private LoggedCommand Read(Entry entry, out bool isOwn)
     {
-        string? fault = "its origin is of an unknown version";
-        if (!EntryOrigin.TryRead(entry.Payload.Span, out EntryOrigin origin)
-            || !CommandCodec.TryRead(entry.Payload[EntryOrigin.Length..], out Command command, out fault, _callers))
-            throw new StorageException(StorageFault.TooNew, $"Entry {entry.Index} cannot be applied: {fault}.");
+        Command command = CommandEntry.Read(entry, _callers, out EntryOrigin origin);
 
         // The clocks of replicas differ, but the time of the tree never goes back.
         if (_timeMs - command.TimeMs > MostBehindMs && _behind.Add(origin.Replica))

@@ -77,9 +77,6 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     /// <summary>The members, as far as this replica knows them; null without a cluster.</summary>
     public Membership? Members => _roster?.Settled;
 
-    /// <summary>Whether the replica has applied an entry. A new one that waits for the others has not.</summary>
-    public bool HasData => _parts?.Applier.Applied > 0;
-
     private ReplicaLog Commands { get; }
 
     private bool IsAlone => _options.Peers.Count == 0;
@@ -109,6 +106,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         try
         {
             NewestSnapshot? newest = NewestSnapshot.Begin(directory);
+            if (options.RefuseDamagedSnapshot)
+                SnapshotCheck.RequireOlderWhole(directory.Snapshots);
             replica = new RunningReplica(options, directory, peers, storage.Random);
             replica.Begin(newest);
             return replica;
@@ -252,7 +251,9 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     {
         if (recovered.Warning is { } warning)
             Log.Torn(_logger, warning);
-        RestoredTree restored = RestoredTree.Load(_directory, recovered, LeaveOut, newest, told);
+        Action<string> leftOut =
+            _options.RefuseDamagedSnapshot ? SnapshotCheck.Refuse : fault => Log.SnapshotLeftOut(_logger, fault);
+        RestoredTree restored = RestoredTree.Load(_directory, recovered, leftOut, newest, told);
         RaftCore core = FirstCore.Create(_options, _directory.Identity, restored, recovered, _random);
         _exchanges.Begin(restored.Header.Position.Index);
         CompareWithOptions(core.Members, isNew: told is not null);
@@ -306,13 +307,6 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             () => parts.Taker.LastZxid);
         _switch.Target = new PeerInbox(parts, _silent, _roster, levels, OnRemoved, Fail);
         return parts;
-    }
-
-    private void LeaveOut(string fault)
-    {
-        if (_options.RefuseDamagedSnapshot)
-            throw new StorageException(StorageFault.Damaged, $"{fault} Move the file away to start without it.");
-        Log.SnapshotLeftOut(_logger, fault);
     }
 
     private void CompareWithOptions(Membership members, bool isNew)

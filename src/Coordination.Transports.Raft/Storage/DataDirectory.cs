@@ -31,6 +31,9 @@ internal sealed class DataDirectory : IDisposable
     public ReplicaIdentity Identity { get; private set; }
 
     /// <summary>Opens the directory of a replica. Creates it if it does not exist.</summary>
+    /// <param name="storage">The directory.</param>
+    /// <param name="replicaId">The number that the replica must have; 0 for any.</param>
+    /// <param name="options">The options; null for the defaults.</param>
     public static DataDirectory Open(IStorage storage, byte replicaId, StorageOptions? options = null)
     {
         var directory = new DataDirectory(storage, options ?? new StorageOptions(), Hold(storage));
@@ -45,6 +48,16 @@ internal sealed class DataDirectory : IDisposable
             directory.Dispose();
             throw;
         }
+    }
+
+    /// <summary>Opens the directory of any replica that has a log.</summary>
+    public static DataDirectory OpenJoined(IStorage storage)
+    {
+        DataDirectory? directory = IsUsed(storage) ? Open(storage, replicaId: 0) : null;
+        if (directory is { Identity.HasJoined: true })
+            return directory;
+        directory?.Dispose();
+        throw new StorageException(StorageFault.Foreign, $"{storage.Locate("")} holds no data of a replica.");
     }
 
     /// <summary>
@@ -96,7 +109,7 @@ internal sealed class DataDirectory : IDisposable
 
         byte[] bytes = new byte[MostIdentityBytes];
         Identity = ReplicaIdentity.Parse(bytes.AsSpan(0, file.Read(0, bytes)), path);
-        if (Identity.ReplicaId != replicaId)
+        if (replicaId != 0 && Identity.ReplicaId != replicaId)
         {
             throw new StorageException(StorageFault.Foreign,
                 $"{path} belongs to replica {Identity.ReplicaId}, not to replica {replicaId}.");

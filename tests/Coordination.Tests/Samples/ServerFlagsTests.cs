@@ -223,6 +223,7 @@ public sealed class ServerFlagsTests
     [InlineData("--restore", "x")]
     [InlineData("--import", "x")]
     [InlineData("--import-log", "x")]
+    [InlineData("--salvage", "x")]
     [InlineData("--peer-tls-cert", "x")]
     [InlineData("--peer-tls-key", "x")]
     [InlineData("--peer-tls-ca", "x")]

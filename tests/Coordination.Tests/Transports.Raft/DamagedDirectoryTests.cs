@@ -13,8 +13,6 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
 
     private string Sound => Path.Combine(_root, "sound");
 
-    private string NewestSnapshot => SnapshotsOf(Sound).Max(StringComparer.Ordinal)!; // Not null: there are two.
-
     public async ValueTask InitializeAsync()
     {
         var options = new RaftReplicaOptions { Directory = Sound, Snapshots = new SnapshotPolicy(Entries: 20) };
@@ -34,7 +32,7 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
     [Fact]
     public async Task A_damaged_snapshot_is_left_out_for_the_one_before_it()
     {
-        string newest = NewestSnapshot;
+        string newest = SnapshotsOf(Sound).Order(StringComparer.Ordinal).Last();
         Change(newest, static _ => ^100);
         var log = new RecordingLogger();
 
@@ -46,20 +44,22 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
         Assert.Contains(log.Lines, line => line.Text.Contains(fault, StringComparison.Ordinal));
     }
 
-    [Fact]
-    public async Task On_request_it_is_refused_until_the_file_is_moved_away()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task On_request_either_snapshot_is_refused_until_the_file_is_moved_away(bool isNewest)
     {
-        string newest = NewestSnapshot;
-        Change(newest, static _ => ^100);
+        string damaged = SnapshotsOf(Sound).Order(StringComparer.Ordinal).ElementAt(isNewest ? ^1 : ^2);
+        Change(damaged, static _ => ^100);
         var options = new RaftReplicaOptions { Directory = Sound, RefuseDamagedSnapshot = true };
 
         for (int start = 0; start < 2; start++)
         {
             IOException refused = Assert.ThrowsAny<IOException>(() => RaftReplica.Start(options));
-            Assert.Contains($"{newest} is damaged: at offset", refused.Message, StringComparison.Ordinal);
+            Assert.Contains($"{damaged} is damaged: at offset", refused.Message, StringComparison.Ordinal);
         }
 
-        File.Move(newest, Path.Combine(_root, "moved"));
+        File.Move(damaged, Path.Combine(_root, "moved"));
         await using RaftReplica replica = RaftReplica.Start(options);
 
         Assert.Equal(_znodes, replica.Ensemble.ZnodeCount);

@@ -1,0 +1,48 @@
+using Coordination.Raft;
+using Coordination.Transports.Raft.Storage;
+using Coordination.Tree.Snapshots;
+
+namespace Coordination.Transports.Raft.Replicas;
+
+/// <summary>Refuses damaged snapshots: see <see cref="RaftReplicaOptions.RefuseDamagedSnapshot"/>.</summary>
+internal static class SnapshotCheck
+{
+    private const int PieceBytes = 256 << 10;
+
+    /// <param name="fault">A sentence with the file and its fault.</param>
+    public static void Refuse(string fault) =>
+        throw new StorageException(StorageFault.Damaged, $"{fault} Move the file away to start without it.");
+
+    /// <summary>Checks the checksums of the snapshots that a start does not load.</summary>
+    public static void RequireOlderWhole(SnapshotFiles files)
+    {
+        foreach (LogPosition position in files.List().Skip(1))
+        {
+            using IStorageFile? file = files.Open(position);
+            if (file is not null && FindFault(file) is { } fault)
+                Refuse(files.Describe(position, fault));
+        }
+    }
+
+    private static string? FindFault(IStorageFile file)
+    {
+        if (!SnapshotHeader.TryRead(file, out _, out int length))
+            return "at offset 0: its header is invalid.";
+        var chunks = new ChunkAssembler();
+        byte[] piece = new byte[PieceBytes];
+        long offset = length;
+        for (int read; (read = file.Read(offset, piece)) > 0;)
+        {
+            for (ReadOnlySpan<byte> rest = piece.AsSpan(0, read); !rest.IsEmpty; chunks.Skip(chunks.Payload.Length))
+            {
+                int used = chunks.Take(rest, out string? fault);
+                offset += used;
+                if (fault is not null)
+                    return $"at offset {offset}: {fault}";
+                rest = rest[used..];
+            }
+        }
+
+        return chunks.IsWithinChunk ? $"at offset {offset}: The snapshot ends too early." : null;
+    }
+}

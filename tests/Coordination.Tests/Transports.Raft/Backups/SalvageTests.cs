@@ -1,0 +1,86 @@
+using Coordination.Testing;
+using Coordination.Tests.Transports.Raft.Replicas;
+using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Backups;
+using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Storage;
+
+namespace Coordination.Tests.Transports.Raft.Backups;
+
+/// <summary>A cluster has lost its majority for good, and one member is left.</summary>
+public sealed class SalvageTests
+{
+    // With many writes, the survivor has snapshots.
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(1, false)]
+    [InlineData(100, false)]
+    public Task A_new_cluster_has_every_answered_write_of_the_survivor(int writes, bool hasLed) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte survivor = hasLed ? world.Leader : (byte)((world.Leader % 3) + 1);
+        await using CoordinationClient writer = await world.ConnectAsync("writer", survivor);
+        for (int i = 0; i < writes; i++)
+            await writer.CreateAsync($"/{i}");
+        Stat last = (await writer.GetAsync($"/{writes - 1}")).Stat;
+        await world.PassAsync(1_000);
+        await world.StopAllAsync();
+        var other = new ReplicaUnderTest(simulation);
+
+        Zxid salvaged = Salvage.Fill(other.Disk, world.DiskOf(survivor));
+
+        await using RunningReplica replica = other.Start();
+        await using CoordinationClient reader = await BackupWorld.ConnectAsync(simulation, replica);
+        Assert.Equal(last.Czxid, salvaged);
+        Assert.Equal(last, (await reader.GetAsync($"/{writes - 1}")).Stat);
+        Assert.Equal(writes + 1, (await reader.GetChildrenAsync("/")).Names.Count);
+    });
+
+    [Fact]
+    public Task A_member_without_a_majority_makes_no_backup() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        Assert.Equal(world.Replicas[1].Ensemble.LastZxid, Backup.CaptureIfServing(world.Replicas[1].Ensemble).Zxid);
+
+        await world.StopAsync(2);
+        await world.StopAsync(3);
+        await world.PassAsync(3_000);
+
+        Assert.Throws<InvalidOperationException>(() => Backup.CaptureIfServing(world.Replicas[1].Ensemble));
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public async Task A_directory_in_use_or_without_data_is_refused_and_a_stopped_one_is_taken()
+    {
+        DirectoryInfo root = Directory.CreateTempSubdirectory("coordination-salvage-");
+        try
+        {
+            (string old, string fresh) = (Path.Combine(root.FullName, "old"), Path.Combine(root.FullName, "new"));
+            Assert.Equal(StorageFault.Foreign, FaultOf(fresh, old));
+            Assert.False(Directory.Exists(old));
+            await using (RaftReplica running = RaftReplica.Start(new RaftReplicaOptions { Directory = old }))
+            {
+                await using CoordinationClient client = await CoordinationClient.ConnectAsync(running.Transport);
+                await client.CreateAsync("/kept");
+                Assert.Equal(StorageFault.InUse, FaultOf(fresh, old));
+            }
+
+            RaftReplica.SalvageReplica(fresh, old);
+
+            await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions { Directory = fresh });
+            await using CoordinationClient reader = await CoordinationClient.ConnectAsync(replica.Transport);
+            Assert.NotNull(await reader.ExistsAsync("/kept"));
+        }
+        finally
+        {
+            root.Delete(recursive: true);
+        }
+    }
+
+    private static StorageFault FaultOf(string directory, string survivor) =>
+        Assert.Throws<StorageException>(() => RaftReplica.SalvageReplica(directory, survivor)).Fault;
+}

@@ -37,4 +37,5 @@ internal static class EventIds
     public const int CatchesUp = 5045;
     public const int DiskHangs = 5046;
     public const int StoppedLate = 5047;
+    public const int ListensEverywhere = 5060;
 }

@@ -17,6 +17,9 @@ internal static class PeerAddress
 
     public static bool IsValid(string address) => TrySplit(address, out _, out _);
 
+    /// <summary>Whether the host is a name, and not an IP address.</summary>
+    public static bool HasName(string address) => !IPAddress.TryParse(HostOf(address), out _);
+
     /// <summary>The host alone, as a certificate names it.</summary>
     public static string HostOf(string address) => TrySplit(address, out string host, out _) ? host : address;
 
@@ -49,7 +52,7 @@ internal static class PeerAddress
         try
         {
             IPEndPoint resolved = Resolve(own, find: find);
-            return resolved.Address.Equals(OwnNameOfMachine) && !IPAddress.TryParse(HostOf(own), out _)
+            return resolved.Address.Equals(OwnNameOfMachine) && HasName(own)
                 ? new IPEndPoint(All, resolved.Port)
                 : resolved;
         }

@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.Extensions.Logging;
 
 namespace Coordination.Transports.Raft.Peers;
@@ -28,4 +29,11 @@ internal static partial class PeerLog
         Message = "Replica {Self} has neither secret nor certificate: any program that reaches {Address} can act as a "
             + "member.")]
     public static partial void Unauthenticated(ILogger logger, LogLevel level, byte self, string address);
+
+    [LoggerMessage(
+        EventIds.ListensEverywhere,
+        LogLevel.Information,
+        "Replica {Self} listens on all addresses, because {Address} means {Resolved}, which this machine does not "
+        + "have.")]
+    public static partial void ListensEverywhere(ILogger logger, byte self, string address, IPAddress resolved);
 }

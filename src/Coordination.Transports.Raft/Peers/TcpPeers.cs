@@ -32,6 +32,9 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     /// <summary>See <see cref="PeerLinks.Patience"/>; null for its default.</summary>
     public TimeSpan? Patience { get; init; }
 
+    /// <summary>Resolves the host name of this replica; null for the system's resolver.</summary>
+    public Func<string, IPAddress[]>? FindOwnHost { get; init; }
+
     public void Start(IPeerReceiver receiver, Func<ReplicaIdentity> identity)
     {
         var security = new PeerSecurity(Encoding.UTF8.GetBytes(options.PeerSecret ?? ""), options.PeerTls);
@@ -63,7 +66,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         };
         if (Patience is { } patience)
             _links = _links with { Patience = patience };
-        _listener = new PeerListener(_self, own, _links, _scheduler);
+        _listener = Bind(own, address, _links);
         lock (_gate)
         {
             _routes = options.Peers.Where(seed => seed.Id != _self)
@@ -238,19 +241,18 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         _all.Remove(link);
     }
 
+    private bool MayLeaveLoopback(PeerSecurity security) => !security.IsNone || options.AllowUnauthenticatedPeers;
+
     /// <summary>
     /// The address on which this replica listens. Without authentication it must be a loopback address, unless the
     /// options allow others.
     /// </summary>
     private IPEndPoint OwnAddress(PeerSecurity security, string own)
     {
-        IPEndPoint address = security.IsNone && !options.AllowUnauthenticatedPeers
-            ? PeerAddress.Resolve(own)
-            : PeerAddress.ListenAt(own);
-        if (!security.IsNone)
-            return address;
-        bool isLocal = IPAddress.IsLoopback(address.Address);
-        if (!options.AllowUnauthenticatedPeers && !isLocal)
+        if (MayLeaveLoopback(security))
+            return PeerAddress.ListenAt(own, FindOwnHost);
+        IPEndPoint address = PeerAddress.Resolve(own, find: FindOwnHost);
+        if (!IPAddress.IsLoopback(address.Address))
         {
             throw new OptionsValidationException(nameof(RaftReplicaOptions), typeof(RaftReplicaOptions),
             [
@@ -259,9 +261,33 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
             ]);
         }
 
-        // Only programs of this machine reach a loopback address, and most clusters begin there.
-        PeerLog.Unauthenticated(logger, isLocal ? LogLevel.Information : LogLevel.Warning, _self, own);
         return address;
+    }
+
+    /// <summary>
+    /// Opens the port. The name of a replaced pod means the address of the old one for a while. The replica then
+    /// listens on all addresses, as it does if its name is not known yet.
+    /// </summary>
+    private PeerListener Bind(IPEndPoint address, string own, PeerLinks links)
+    {
+        PeerListener listener;
+        bool isLocal = IPAddress.IsLoopback(address.Address);
+        try
+        {
+            listener = new PeerListener(_self, address, links, _scheduler);
+        }
+        catch (SocketException error) when (error.SocketErrorCode == SocketError.AddressNotAvailable
+            && PeerAddress.HasName(own) && MayLeaveLoopback(links.Security))
+        {
+            listener = new PeerListener(_self, new IPEndPoint(PeerAddress.All, address.Port), links, _scheduler);
+            isLocal = false;
+            PeerLog.ListensEverywhere(logger, _self, own, address.Address);
+        }
+
+        // Only programs of this machine reach a loopback address, and most clusters begin there.
+        if (links.Security.IsNone)
+            PeerLog.Unauthenticated(logger, isLocal ? LogLevel.Information : LogLevel.Warning, _self, own);
+        return listener;
     }
 
     private void Tell(Exception error) => PeerLog.NotAccepted(logger, _self, error.ToString());

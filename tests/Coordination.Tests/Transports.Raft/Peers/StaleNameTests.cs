@@ -1,0 +1,76 @@
+using System.Net;
+using System.Net.Sockets;
+using Coordination.Tests.Ensemble;
+using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Peers;
+using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Storage;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace Coordination.Tests.Transports.Raft.Peers;
+
+/// <summary>
+/// The name of a replica still means the address of the pod that it has replaced. It is the only member, so it dials
+/// nothing.
+/// </summary>
+public sealed class StaleNameTests : IDisposable
+{
+    private const string Name = "orders-0.orders";
+    private const string OldAddress = "192.0.2.1"; // For documentation only (RFC 5737).
+
+    private readonly int _port = FreePorts.Draw(1)[0];
+    private readonly RecordingLogger _log = new();
+
+    public void Dispose() => _log.Dispose();
+
+    [Fact]
+    public async Task The_replica_listens_on_all_addresses()
+    {
+        await using TcpPeers peers = Start(Name, new RaftReplicaOptions { PeerSecret = "secret" });
+
+        Assert.Equal(SocketError.AddressAlreadyInUse, Assert.Throws<SocketException>(TakePort).SocketErrorCode);
+        Assert.Contains($"means {OldAddress}", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Without_authentication_it_is_refused_and_listens_nowhere()
+    {
+        Assert.Throws<OptionsValidationException>(() => Start(Name, new RaftReplicaOptions()));
+
+        TakePort();
+    }
+
+    [Fact]
+    public async Task If_peers_need_no_authentication_it_listens_with_a_warning()
+    {
+        await using TcpPeers peers = Start(Name, new RaftReplicaOptions { AllowUnauthenticatedPeers = true });
+
+        Assert.Contains(_log.Lines, line => line is { Id: EventIds.PeersUnauthenticated, Level: LogLevel.Warning });
+    }
+
+    [Fact]
+    public void An_ip_address_of_another_machine_is_refused()
+    {
+        var options = new RaftReplicaOptions { PeerSecret = "secret" };
+
+        SocketException error = Assert.Throws<SocketException>(() => Start(OldAddress, options));
+
+        Assert.StartsWith($"Peers has 1={OldAddress}:{_port}: ", error.Message, StringComparison.Ordinal);
+    }
+
+    private void TakePort()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, _port);
+        listener.Start();
+    }
+
+    private TcpPeers Start(string host, RaftReplicaOptions options)
+    {
+        options.Peers = [new RaftPeer(1, $"{host}:{_port}")];
+        var peers = new TcpPeers(options, _log) { FindOwnHost = static _ => [IPAddress.Parse(OldAddress)] };
+        var identity = new ReplicaIdentity(1, Guid.NewGuid(), default);
+        peers.Start(new PeerSwitch(), () => identity);
+        return peers;
+    }
+}

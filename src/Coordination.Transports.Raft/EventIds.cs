@@ -38,4 +38,10 @@ internal static class EventIds
     public const int DiskHangs = 5046;
     public const int StoppedLate = 5047;
     public const int ListensEverywhere = 5060;
+    public const int SendsSnapshot = 5061;
+    public const int SnapshotSent = 5062;
+    public const int ReceivesSnapshot = 5063;
+    public const int SnapshotReceived = 5064;
+    public const int SendingStopped = 5065;
+    public const int ReceivingStopped = 5066;
 }

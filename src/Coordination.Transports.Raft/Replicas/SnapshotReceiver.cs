@@ -1,3 +1,4 @@
+using System.Numerics;
 using Coordination.Raft;
 using Coordination.Raft.Messages;
 using Coordination.Transports.Raft.Peers;
@@ -18,7 +19,9 @@ internal sealed partial class SnapshotReceiver(
 {
     private SnapshotFileWriter? _file;
     private LogPosition _position;
+    private long _bytes;
     private byte _sender;
+    private int _failures; // The number of transfers that have stopped since the last complete one.
     private RestoredTree? _checked; // The last complete snapshot, until it is taken.
 
     /// <summary>
@@ -38,14 +41,14 @@ internal sealed partial class SnapshotReceiver(
             if (part is not null)
                 Take(peer, part);
             else if (peer == _sender)
-                End(); // The unfinished file may be as large as the whole tree.
+                GiveUp("the connection broke"); // The unfinished file may be as large as the whole tree.
         }
     }
 
     private void Take(byte peer, PeerMessage.SnapshotPart part)
     {
         if (part.Offset == 0)
-            Begin(peer, part.Position);
+            Begin(peer, part);
         if (_file is null || _position != part.Position || _file.Length != part.Offset)
             return; // The part belongs to another attempt.
 
@@ -62,6 +65,8 @@ internal sealed partial class SnapshotReceiver(
         if (tree is not null)
         {
             file.Commit();
+            _failures = 0;
+            Log.Received(logger, part.Position.Index, peer, part.Length);
             parts.Taker.LastZxid = tree.Tree.LastZxid.Value;
             var received = new SnapshotReceived(part.Term, part.Position, tree.Header.Members);
             Volatile.Write(ref _checked, tree);
@@ -76,12 +81,20 @@ internal sealed partial class SnapshotReceiver(
         return tree is not null;
     }
 
-    private void Begin(byte peer, LogPosition position)
+    private void Begin(byte peer, PeerMessage.SnapshotPart first)
     {
+        GiveUp("the leader has begun another one");
+        (_sender, _position, _bytes) = (peer, first.Position, first.Length);
+        Log.Receives(logger, _position.Index, peer, _bytes);
+        _file = files.Create(_position);
+    }
+
+    /// <summary>Ends any transfer. Warns of the first in a row, the second, the fourth, and so on.</summary>
+    private void GiveUp(string reason)
+    {
+        if (_file is not null && BitOperations.IsPow2(++_failures))
+            Log.Stopped(logger, _sender, _file.Length, _bytes, reason, _failures);
         End();
-        _sender = peer;
-        _file = files.Create(position);
-        _position = position;
     }
 
     private void End()

@@ -11,5 +11,25 @@ internal sealed partial class SnapshotSender
             LogLevel.Warning,
             "The newest snapshot cannot be used, so another one is taken. {Fault}")]
         public static partial void Damaged(ILogger logger, string fault);
+
+        [LoggerMessage(
+            EventIds.SendsSnapshot,
+            LogLevel.Information,
+            "Sending the snapshot of entry {Index} to replica {Peer}: {Bytes} bytes.")]
+        public static partial void Sends(ILogger logger, long index, byte peer, long bytes);
+
+        [LoggerMessage(
+            EventIds.SnapshotSent,
+            LogLevel.Information,
+            "Sent the snapshot of entry {Index} to replica {Peer}: {Bytes} bytes.")]
+        public static partial void Sent(ILogger logger, long index, byte peer, long bytes);
+
+        [LoggerMessage(
+            EventIds.SendingStopped,
+            LogLevel.Warning,
+            "The transfer of a snapshot to replica {Peer} has stopped after {Confirmed} of {Bytes} bytes: {Reason}. "
+            + "The next one begins at the first byte. Failures in a row: {Failures}.")]
+        public static partial void Stopped(
+            ILogger logger, byte peer, long confirmed, long bytes, string reason, int failures);
     }
 }

@@ -1,3 +1,4 @@
+using System.Numerics;
 using Coordination.Raft;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Storage;
@@ -36,6 +37,9 @@ internal sealed partial class SnapshotSender(
     // Otherwise a replica with a slow connection or a slow disk would begin again for ever.
     private readonly Dictionary<byte, int> _late = [];
 
+    // The number of transfers to a replica that have failed in a row, for any reason.
+    private readonly Dictionary<byte, int> _failures = [];
+
     protected override void On(List<SnapshotSenderMessage> messages)
     {
         foreach (SnapshotSenderMessage message in messages)
@@ -45,7 +49,7 @@ internal sealed partial class SnapshotSender(
             else if (message.Term > 0)
                 Begin(message.Peer, message.Term);
             else if (_sendings.TryGetValue(message.Peer, out Sending? lost))
-                End(message.Peer, lost); // The connection broke, and a part may be lost.
+                GiveUp(message.Peer, lost, "the connection broke"); // A part may be lost.
         }
 
         foreach ((byte peer, Sending sending) in _sendings.ToArray())
@@ -55,14 +59,18 @@ internal sealed partial class SnapshotSender(
             if (time.GetElapsedTime(sending.Asked) <= patience)
                 continue;
             _late[peer] = Math.Min(late + 1, MostDoublings);
-            End(peer, sending);
+            GiveUp(peer, sending, $"the replica has not answered for {(long)patience.TotalSeconds} s");
         }
     }
 
     private void Begin(byte peer, long term)
     {
         if (_sendings.Remove(peer, out Sending? old))
+        {
             old.File.Dispose();
+            CountFailure(peer, old, "the replica needs another one");
+        }
+
         if (files.List().Select(position => TryOpen(term, position)).FirstOrDefault(found => found is not null)
             is not { } sending)
         {
@@ -98,7 +106,8 @@ internal sealed partial class SnapshotSender(
         sending.Asked = time.GetTimestamp();
         try
         {
-            if (offset < sending.File.Length)
+            sending.Bytes = sending.File.Length;
+            if (offset < sending.Bytes)
             {
                 Send(peer, sending, offset);
                 return;
@@ -111,8 +120,18 @@ internal sealed partial class SnapshotSender(
         catch (StorageException error) when (error.Fault == StorageFault.Failed)
         {
             Replace(sending.Position, error.Message, isDamaged: false);
+            GiveUp(peer, sending, "the file cannot be read");
+            return;
         }
 
+        if (offset == PeerMessage.SnapshotWanted.Refused)
+        {
+            GiveUp(peer, sending, "the replica found it damaged");
+            return;
+        }
+
+        _failures.Remove(peer);
+        Log.Sent(logger, sending.Position.Index, peer, sending.Bytes);
         End(peer, sending);
     }
 
@@ -143,11 +162,28 @@ internal sealed partial class SnapshotSender(
 
     private void Send(byte peer, Sending sending, long offset)
     {
+        if (offset == 0)
+            Log.Sends(logger, sending.Position.Index, peer, sending.Bytes);
+        sending.ConfirmedBytes = offset;
         byte[] part = new byte[Math.Min(PartBytes, sending.File.Length - offset)];
         int read = sending.File.Read(offset, part);
         sending.IsAllSent = offset + read == sending.File.Length;
         parts.Peers.Send(peer, new PeerMessage.SnapshotPart(
             sending.Term, sending.Position, offset, sending.File.Length, part.AsMemory(0, read)));
+    }
+
+    private void GiveUp(byte peer, Sending sending, string reason)
+    {
+        CountFailure(peer, sending, reason);
+        End(peer, sending);
+    }
+
+    /// <summary>Warns of the first failure in a row, the second, the fourth, and so on.</summary>
+    private void CountFailure(byte peer, Sending sending, string reason)
+    {
+        int failures = _failures[peer] = _failures.GetValueOrDefault(peer) + 1;
+        if (BitOperations.IsPow2(failures))
+            Log.Stopped(logger, peer, sending.ConfirmedBytes, sending.Bytes, reason, failures);
     }
 
     private void End(byte peer, Sending sending)
@@ -160,6 +196,10 @@ internal sealed partial class SnapshotSender(
     private sealed record Sending(long Term, LogPosition Position, IStorageFile File)
     {
         public long Asked { get; set; }
+
+        public long Bytes { get; set; }
+
+        public long ConfirmedBytes { get; set; }
 
         public bool IsAllSent { get; set; }
     }

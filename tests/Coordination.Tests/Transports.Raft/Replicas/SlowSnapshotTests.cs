@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Coordination.Testing;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
@@ -11,12 +12,45 @@ public sealed class SlowSnapshotTests
     private static readonly RaftPeer[] Members = [new(1, "a:1"), new(2, "b:1"), new(3, "c:1")];
 
     [Fact]
-    public Task One_that_takes_seconds_for_each_part_gets_all_of_them() => Simulation.RunAsync(1, async simulation =>
+    public Task One_that_takes_seconds_for_each_part_gets_all_of_them_and_both_sides_log_it() =>
+        Simulation.RunAsync(1, async simulation =>
+        {
+            ReplicaUnderTest[] worlds = await CatchUpAsync(simulation, TimeSpan.FromSeconds(3));
+
+            string received = Assert.Single(LinesOf(worlds[2], EventIds.SnapshotReceived));
+            Match named = Regex.Match(received, @"(entry \d+) from replica (\d)(: 36\d{5} bytes)");
+            Assert.True(named.Success, received);
+            ReplicaUnderTest leader = worlds[named.Groups[2].Value[0] - '1'];
+            string sent = $"{named.Groups[1]} to replica 3{named.Groups[3]}";
+            Assert.Contains(named.Value, LinesOf(worlds[2], EventIds.ReceivesSnapshot)[^1], StringComparison.Ordinal);
+            Assert.Contains(sent, LinesOf(leader, EventIds.SendsSnapshot)[^1], StringComparison.Ordinal);
+            Assert.Contains(sent, Assert.Single(LinesOf(leader, EventIds.SnapshotSent)), StringComparison.Ordinal);
+        });
+
+    /// <summary>The leader waits 2 s, 4 s and 8 s in vain.</summary>
+    [Fact]
+    public Task Not_every_transfer_that_stops_is_a_warning() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest[] worlds = await CatchUpAsync(simulation, TimeSpan.FromSeconds(15));
+
+        ReplicaUnderTest leader = Assert.Single(worlds, world => LinesOf(world, EventIds.SendsSnapshot).Length > 0);
+        Assert.Equal(4, LinesOf(leader, EventIds.SendsSnapshot).Length);
+        Assert.Equal(2, LinesOf(leader, EventIds.SendingStopped).Length);
+        Assert.Contains("not answered for 2 s", LinesOf(leader, EventIds.SendingStopped)[0], StringComparison.Ordinal);
+        Assert.Equal(4, LinesOf(worlds[2], EventIds.ReceivesSnapshot).Length);
+        Assert.Equal(2, LinesOf(worlds[2], EventIds.ReceivingStopped).Length);
+    });
+
+    private static string[] LinesOf(ReplicaUnderTest world, int id) =>
+        [.. world.Log.Lines.Where(line => line.Id == id).Select(line => line.Text)];
+
+    /// <summary>Replica 3 comes back, and gets a snapshot of four parts.</summary>
+    private static async Task<ReplicaUnderTest[]> CatchUpAsync(Simulation simulation, TimeSpan perPart)
     {
         var network = new SimulatedNetwork(simulation);
         ReplicaUnderTest[] worlds = [.. Members.Select(member => new ReplicaUnderTest(simulation, member.Id)
         {
-            WritesOn = member.Id == 3 ? new SlowReceipt(simulation.TimeProvider) : null,
+            WritesOn = member.Id == 3 ? new SlowReceipt(simulation.TimeProvider, perPart) : null,
         })];
         RunningReplica[] replicas = [.. Members.Select((_, i) => Start(i))];
         await WriteAsync("/first-", 1, bytes: 0);
@@ -27,11 +61,12 @@ public sealed class SlowSnapshotTests
         await WriteAsync("/small-", 100, bytes: 0);
 
         replicas[2] = Start(2);
-        await simulation.TimeProvider.DelayAsync(TimeSpan.FromMinutes(1));
+        await simulation.TimeProvider.DelayAsync(perPart * 20);
 
         Assert.Equal(replicas[0].Ensemble.LastZxid, replicas[2].Ensemble.LastZxid);
         foreach (RunningReplica replica in replicas)
             await replica.DisposeAsync();
+        return worlds;
 
         RunningReplica Start(int i) => worlds[i].Start(network.Connect(Members[i].Id), Members);
 
@@ -47,12 +82,12 @@ public sealed class SlowSnapshotTests
             for (int i = 0; i < times; i++)
                 await client.CreateAsync(prefix, new byte[bytes], CreateMode.PersistentSequential);
         }
-    });
+    }
 
-    /// <summary>Takes three seconds before it writes what has come of a snapshot.</summary>
-    private sealed class SlowReceipt(SimulatedTimeProvider time) : IWorkScheduler
+    /// <summary>Waits before it writes what has come of a snapshot.</summary>
+    private sealed class SlowReceipt(SimulatedTimeProvider time, TimeSpan delay) : IWorkScheduler
     {
         public void Post(IThreadPoolWorkItem item) =>
-            time.Post(item, item is SnapshotReceiver ? TimeSpan.FromSeconds(3) : TimeSpan.Zero);
+            time.Post(item, item is SnapshotReceiver ? delay : TimeSpan.Zero);
     }
 }

@@ -1,4 +1,7 @@
 using System.Net;
+using Coordination.Ensemble;
+using Coordination.Transports.Raft;
+using Coordination.Transports.Tcp.Server;
 
 namespace Coordination.Samples.Server;
 
@@ -47,6 +50,19 @@ internal static class FlagFault
         ["--max-frame"] = "a whole number of bytes from 1",
     };
 
+    // The options that a flag can set to a value which the library refuses.
+    private static readonly Dictionary<string, string> FlagsOfOptions = new(StringComparer.Ordinal)
+    {
+        [nameof(RaftReplicaOptions.Directory)] = "--data",
+        [nameof(RaftReplicaOptions.Peers)] = "--peers",
+        [nameof(RaftReplicaOptions.Tick)] = "--tick-ms",
+        [nameof(EnsembleOptions.MinSessionTimeout)] = "--min-session-ms",
+        [nameof(EnsembleOptions.MaxSessionTimeout)] = "--max-session-ms",
+        [nameof(EnsembleOptions.ReapInterval)] = "--container-check-ms",
+        [nameof(CoordinationServerOptions.MaxFrameBytes)] = "--max-frame",
+        [nameof(CoordinationServerOptions.FourLetterWords)] = "--four-letter-words",
+    };
+
     public static string NoValue(string flag) => Expected.TryGetValue(flag, out string? expected)
         ? $"{flag} has no value; it must be {expected}."
         : Unknown(flag);
@@ -62,11 +78,15 @@ internal static class FlagFault
             : $"{flag} is '{value}'; it must be {expected}.";
     }
 
-    /// <summary>Names flags in a message of the library, which names options.</summary>
-    public static string OfOptions(string message) => message
-        .Replace("Peers has", "--peers has", StringComparison.Ordinal)
-        .Replace("PeerSecret", "--peer-secret-file", StringComparison.Ordinal)
-        .Replace("PeerTls", "--peer-tls-cert", StringComparison.Ordinal);
+    /// <summary>Names flags in one message of the library, which begins with an option. Returns one line.</summary>
+    public static string OfOptions(string message)
+    {
+        string option = message.Split(' ')[0];
+        return (FlagsOfOptions.GetValueOrDefault(option, option) + message[option.Length..])
+            .Replace("under its number", "under its --id", StringComparison.Ordinal)
+            .Replace("PeerSecret nor PeerTls", "--peer-secret-file nor --peer-tls-cert", StringComparison.Ordinal)
+            .ReplaceLineEndings(" ");
+    }
 
     private static string Unknown(string flag) => $"{flag} is unknown; --help lists all flags.";
 }

@@ -59,7 +59,7 @@ try
 catch (OptionsValidationException error)
 {
     // Some flags contradict each other, such as --id and --peers.
-    Console.Error.WriteLine(FlagFault.OfOptions(error.Message));
+    Console.Error.WriteLine(FlagFault.OfOptions(error.Failures.First()));
     return WrongFlag;
 }
 catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -71,6 +71,6 @@ catch (Exception error) when (error is IOException or UnauthorizedAccessExceptio
 catch (SocketException error)
 {
     // A port is in use, or the address does not belong to this machine.
-    Console.Error.WriteLine($"{flags.Server.EndPoint} or another port asked for: {error.Message}");
+    Console.Error.WriteLine($"{flags.Server.EndPoint} or another port asked for: {FlagFault.OfOptions(error.Message)}");
     return 1;
 }

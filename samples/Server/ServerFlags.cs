@@ -100,6 +100,7 @@ internal sealed class ServerFlags
             fault = $"--tls-cert, --peer-tls-cert or another file of TLS: {error.Message}";
         }
 
+        fault = fault?.ReplaceLineEndings(" "); // It may repeat a value that has several lines.
         return flags;
     }
 
@@ -139,7 +140,7 @@ internal sealed class ServerFlags
             return $"{flag}: {error.Message}";
         }
 
-        return FindFault() is { } range ? $"{flag}: {range}" : null;
+        return FindFault();
     }
 
     private bool TrySwitch(string flag)
@@ -201,7 +202,7 @@ internal sealed class ServerFlags
         "--container-check-ms" => value > 0 && Is(Ensemble.ReapInterval = TimeSpan.FromMilliseconds(value)),
         "--max-connections" => Is(Ensemble.Limits.Connections = value == 0 ? int.MaxValue : value),
         "--max-connections-per-address" => Is(Ensemble.Limits.ConnectionsPerAddress = value),
-        "--max-frame" => value > 0 && TryLimitFrames(value),
+        "--max-frame" => value > 0 && Is(Server.MaxFrameBytes = value),
         "--metrics-port" => value <= IPEndPoint.MaxPort && Is(MetricsPort = value),
         _ => false,
     };
@@ -236,15 +237,6 @@ internal sealed class ServerFlags
         return true;
     }
 
-    // Longer requests are of use only if a znode may be as long.
-    private bool TryLimitFrames(int bytes)
-    {
-        Server.MaxFrameBytes = bytes;
-        if (bytes > EnsembleLimits.DefaultBytes)
-            Ensemble.Limits.DataBytes = Math.Min(bytes, MostHeldBytes);
-        return true;
-    }
-
     private bool TryAddUser(string value)
     {
         int equals = value.IndexOf('=', StringComparison.Ordinal);
@@ -265,8 +257,11 @@ internal sealed class ServerFlags
                 return "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of use only together.";
         }
 
-        int minMs = _minSessionMs ?? Math.Min(LeastMinSessionMs, 2 * tickMs);
-        int maxMs = _maxSessionMs ?? Math.Max(MostMaxSessionMs, 20 * tickMs);
+        // Longer requests are of use only if a znode may be as long.
+        if (Server.MaxFrameBytes > EnsembleLimits.DefaultBytes)
+            Ensemble.Limits.DataBytes = Math.Min(Server.MaxFrameBytes, MostHeldBytes);
+        long minMs = _minSessionMs ?? Math.Min(LeastMinSessionMs, 2L * tickMs);
+        long maxMs = _maxSessionMs ?? Math.Max(MostMaxSessionMs, 20L * tickMs);
         Ensemble.MinSessionTimeout = TimeSpan.FromMilliseconds(minMs);
         Ensemble.MaxSessionTimeout = TimeSpan.FromMilliseconds(maxMs);
         Server.EndPoint = new IPEndPoint(_address, _port);
@@ -274,13 +269,24 @@ internal sealed class ServerFlags
         Server.MaxOutstanding = Ensemble.Limits.Outstanding;
         Server.SaslUsers = _saslUsers;
         if (FindFault() is { } fault)
-            return $"--tick-ms, --min-session-ms or --max-session-ms: {fault}"; // The options are checked together.
+            return WithCause(fault);
         if (_tlsPort is not { } port)
             return _certificate is null ? null : "--tls-cert is of no use without --tls-port.";
         if (_certificate is null || _key is null)
             return "--tls-port needs --tls-cert and --tls-key.";
         TlsServer = MakeTlsServer(port, new PemCertificate(_certificate, _key, _logger));
         return null;
+    }
+
+    /// <summary>If the wrong bound of sessions is a default, names the flag that has made it wrong.</summary>
+    private string WithCause(string fault)
+    {
+        bool isOfMin = fault.StartsWith("--min-session-ms", StringComparison.Ordinal);
+        if ((isOfMin ? _minSessionMs : _maxSessionMs) is not null)
+            return fault;
+        return Ensemble.MinSessionTimeout > Ensemble.MaxSessionTimeout
+            ? $"--min-session-ms is {_minSessionMs}, but the default of {fault}"
+            : $"--tick-ms is {_tickMs}, so the default of {fault}";
     }
 
     /// <summary>
@@ -302,15 +308,15 @@ internal sealed class ServerFlags
         return true;
     }
 
-    // Called after each flag, so that the message can name the wrong one.
+    /// <summary>The first fault of the options, with the name of its flag; null if there is none.</summary>
     private string? FindFault()
     {
-        string?[] faults =
+        string[] faults =
         [
-            new EnsembleOptionsValidator().Validate(name: null, Ensemble).FailureMessage,
-            new CoordinationServerOptionsValidator().Validate(name: null, Server).FailureMessage,
+            .. new EnsembleOptionsValidator().Validate(name: null, Ensemble).Failures ?? [],
+            .. new CoordinationServerOptionsValidator().Validate(name: null, Server).Failures ?? [],
         ];
-        return faults.FirstOrDefault(fault => fault is not null);
+        return faults is [var first, ..] ? FlagFault.OfOptions(first) : null;
     }
 
     private CoordinationServerOptions MakeTlsServer(int port, PemCertificate certificate)

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Coordination.Ensemble;
 using Coordination.Raft.Members;
 using Coordination.Transports.Raft.Peers;
@@ -67,7 +68,7 @@ public sealed class RaftReplicaOptions : EnsembleOptions
         if (Replica is 0 or > MostReplicas)
             faults.AddError($"Replica is {Replica}; it must be from 1 to {MostReplicas}.");
         if (Tick < ShortestTick || Tick > LongestTick)
-            faults.AddError($"Tick is {Tick}; it must be from {ShortestTick} to {LongestTick}.");
+            faults.AddError($"Tick is {Ms(Tick)} ms; it must be from {Ms(ShortestTick)} to {Ms(LongestTick)} ms.");
         foreach (RaftPeer peer in Peers.Where(peer => peer.Id == 0 || !PeerAddress.IsValid(peer.Address)))
             faults.AddError($"Peers has {peer.Id}={peer.Address}; each needs a number from 1, and host:port.");
         if (Peers.Count > Membership.MostMembers || Peers.Any(peer => peer.Id > MostReplicas))
@@ -91,6 +92,8 @@ public sealed class RaftReplicaOptions : EnsembleOptions
         ValidateOptionsResult result = faults.Build();
         if (result.Failed)
             throw new OptionsValidationException(nameof(RaftReplicaOptions), GetType(), result.Failures);
+
+        static string Ms(TimeSpan time) => time.TotalMilliseconds.ToString(CultureInfo.InvariantCulture);
     }
 
     /// <summary>

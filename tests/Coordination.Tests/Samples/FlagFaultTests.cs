@@ -1,0 +1,57 @@
+using Coordination.Ensemble;
+using Coordination.Samples.Server;
+using Coordination.Transports.Raft;
+using Microsoft.Extensions.Options;
+
+namespace Coordination.Tests.Samples;
+
+/// <summary>If the library refuses an option of <c>samples/Server</c>, the line names the flag.</summary>
+public sealed class FlagFaultTests
+{
+    [Theory]
+    [InlineData("--peers 1=nonsense", "--peers has 1=nonsense; each needs a number from 1, and host:port.")]
+    [InlineData("--peers 1=two\nlines", "--peers has 1=two lines; each needs a number from 1, and host:port.")]
+    [InlineData("--peers 0=a:1", "--peers has 0=a:1; each needs a number from 1, and host:port.")]
+    [InlineData("--peers 1=a:1,255=b:1", "--peers may name 64 members, with numbers up to 254.")]
+    [InlineData("--peers 1=a:1,1=b:1", "--peers must name this replica once, under its --id 1.")]
+    [InlineData("--peers 1=a:1,2=b:1,2=c:1", "--peers names a number twice, or more than 7 members that vote.")]
+    [InlineData("--peers 1=a:1 --id 4", "--peers must name this replica once, under its --id 4.")]
+    [InlineData("--peers 1=a:1 --tick-ms 2", "--tick-ms is 2 ms; it must be from 5 to 10000 ms.")]
+    [InlineData("--peers 1=a:1 --tick-ms 10001", "--tick-ms is 10001 ms; it must be from 5 to 10000 ms.")]
+    public void A_replica_names_the_flag(string arguments, string expected)
+    {
+        ServerFlags flags = ServerFlags.Parse(["--data", "d", .. arguments.Split(' ')], out string? fault);
+        Assert.Null(fault);
+
+        var refused = Assert.Throws<OptionsValidationException>(((RaftReplicaOptions)flags.Ensemble).Validate);
+
+        Assert.Equal(expected, FlagFault.OfOptions(refused.Failures.First()));
+    }
+
+    [Theory]
+    [InlineData("--tick-ms 10", "--tick-ms is 10, so the default of --min-session-ms is 20 ms; it must be from 50 ")]
+    [InlineData("--tick-ms 2000000000", "--tick-ms is 2000000000, so the default of --max-session-ms is 40000000000 ")]
+    [InlineData("--min-session-ms 50000", "--min-session-ms is 50000, but the default of --max-session-ms is 40000 ")]
+    [InlineData("--min-session-ms 49", "--min-session-ms is 49 ms; it must be from 50 ")]
+    [InlineData("--min-session-ms 86400001", "--min-session-ms is 86400001 ms; it must be from 50 ")]
+    [InlineData("--max-session-ms 500", "--max-session-ms is 500 ms; it must be from 1000 ")]
+    [InlineData("--container-check-ms 86400001", "--container-check-ms is 86400001 ms; it must be from 1 ")]
+    [InlineData("--max-frame 1023", "--max-frame is 1023; it must be from 1024 ")]
+    [InlineData("--four-letter-words ruok,nope", "--four-letter-words has 'nope', which is unknown")]
+    [InlineData("--address two\nlines", "--address is 'two lines'")]
+    public void The_ensemble_and_the_server_name_the_flag(string arguments, string expected)
+    {
+        ServerFlags.Parse(arguments.Split(' '), out string? fault);
+
+        Assert.StartsWith(expected, fault, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_longer_frame_that_was_given_before_contradicts_nothing()
+    {
+        ServerFlags flags = ServerFlags.Parse(["--max-frame", "4000000", "--max-frame", "2000"], out string? fault);
+
+        Assert.Null(fault);
+        Assert.Equal(EnsembleLimits.DefaultBytes, flags.Ensemble.Limits.DataBytes);
+    }
+}

@@ -11,6 +11,10 @@ using Microsoft.Extensions.Options;
 
 const int WrongFlag = 2;
 
+// These come first: until then, a signal kills the process.
+using var stopping = new Stopping();
+using var hangups = new EarlyHangups(args);
+
 // The thread that receives a request also answers it, without the thread pool, as no answer waits for anything. .NET
 // reads this setting only from the environment, when the first socket is created.
 Environment.SetEnvironmentVariable("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", "1");
@@ -22,6 +26,8 @@ if (args is ["--help"])
 }
 
 using ILoggerFactory logs = StandardErrorLogs.Create();
+stopping.Logger = logs.CreateLogger<Stopping>();
+hangups.Logger = logs.CreateLogger<EarlyHangups>();
 ServerFlags flags = ServerFlags.Parse(args, out string? fault, logs.CreateLogger<PemCertificate>());
 if (fault is not null)
 {
@@ -34,7 +40,6 @@ flags.Server.LoggerFactory = logs;
 if (flags.TlsServer is { } tls)
     tls.LoggerFactory = logs;
 
-using var stopping = new Stopping(logs.CreateLogger<Stopping>());
 try
 {
     ILogger log = logs.CreateLogger<StoredData>();
@@ -43,6 +48,7 @@ try
     await using ServedEnsemble served = ServedEnsemble.Start(flags.Ensemble);
     flags.WarnOfUnauthenticatedPeers(logs.CreateLogger<ServerFlags>());
     using IDisposable? saving = served.Replica is { } replica ? flags.Stored.SaveOnSignal(replica, log) : null;
+    hangups.End();
     await using CoordinationServer server = CoordinationServer.Start(served.Ensemble, flags.Server);
     await using CoordinationServer? secure =
         flags.TlsServer is null ? null : CoordinationServer.Start(served.Ensemble, flags.TlsServer);

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Coordination.Samples.Server;
 
@@ -16,12 +17,15 @@ internal sealed class Stopping : IDisposable
     private readonly PosixSignalRegistration _interrupted;
     private volatile int _status;
 
-    public Stopping(ILogger logger)
+    public Stopping()
     {
         _terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, OnSignal);
         _interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSignal);
-        new Thread(() => Watch(logger)) { IsBackground = true, Name = "Stopping" }.Start();
+        new Thread(Watch) { IsBackground = true, Name = "Stopping" }.Start();
     }
+
+    /// <summary>The logger. It is set later, because signals must be handled while it is created.</summary>
+    public ILogger Logger { get; set; } = NullLogger.Instance;
 
     /// <summary>Set when the program is to stop. Never disposed, because a thread may still wait for it.</summary>
     public ManualResetEventSlim Asked { get; } = new();
@@ -48,11 +52,11 @@ internal sealed class Stopping : IDisposable
         Asked.Set();
     }
 
-    private void Watch(ILogger logger)
+    private void Watch()
     {
         Asked.Wait();
         Thread.Sleep(Patience);
-        logger.LogWarning("The server has not stopped within {Seconds} s, and ends now.", Patience.TotalSeconds);
+        Logger.LogWarning("The server has not stopped within {Seconds} s, and ends now.", Patience.TotalSeconds);
         Thread.Sleep(ForLastLine);
         Environment.Exit(Status);
     }

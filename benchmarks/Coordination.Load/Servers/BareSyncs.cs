@@ -9,6 +9,6 @@ internal enum BareSyncs
     /// <summary>A second thread only writes and syncs.</summary>
     Apart,
 
-    /// <summary>The same, and a third thread fills new files with zeros: see <see cref="Disks.BareSegments"/>.</summary>
+    /// <summary>The same, and a third thread prepares new files: see <see cref="Disks.BareSegments"/>.</summary>
     WithSegments,
 }

@@ -57,7 +57,7 @@ internal sealed class DiskStorage(string root) : IStorage
     // The system frees a deleted file when its last handle is closed.
     public void DeleteWithoutWaiting(List<string> names)
     {
-        List<IStorageFile> held = [];
+        List<SafeFileHandle> held = [];
         try
         {
             foreach (string name in names)
@@ -66,12 +66,18 @@ internal sealed class DiskStorage(string root) : IStorage
                     held.Add(file);
                 Delete(name);
             }
+
+            foreach (string directory in names.Select(name => Path.GetDirectoryName(name) ?? "").Distinct())
+                SyncDirectory(directory);
         }
-        finally
+        catch
         {
-            if (held.Count > 0)
-                WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(() => held.ForEach(file => file.Dispose())));
+            held.ForEach(file => file.Dispose());
+            throw;
         }
+
+        if (held.Count > 0)
+            WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(() => held.ForEach(DeletedFile.Free)));
     }
 
     public IReadOnlyList<string> List(string directory) => Do(directory, "listed", static path =>
@@ -120,13 +126,13 @@ internal sealed class DiskStorage(string root) : IStorage
         Posix.SyncDirectory(parent);
     }
 
-    private IStorageFile? TryOpen(string name)
+    private SafeFileHandle? TryOpen(string name)
     {
         try
         {
-            return Open(name);
+            return File.OpenHandle(Locate(name), FileMode.Open, FileAccess.ReadWrite, Shared);
         }
-        catch (StorageException)
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             return null; // A file that cannot be opened can still be deleted.
         }

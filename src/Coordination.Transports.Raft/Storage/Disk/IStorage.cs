@@ -25,7 +25,7 @@ internal interface IStorage
     void Delete(string name);
 
     /// <summary>
-    /// Deletes the files that exist, without waiting until their room is free. To free 150 MB takes some 30 ms.
+    /// Deletes the files that exist, without waiting until their room is free. To free 150 MB takes 30 ms or more.
     /// </summary>
     void DeleteWithoutWaiting(List<string> names) => names.ForEach(Delete);
 

@@ -246,6 +246,8 @@ internal sealed class ServerFlags
     // ZooKeeper's bounds are 2 and 20 ticks; ours are at least as wide as its defaults.
     private string? Finish()
     {
+        if (Stored.HasSeveralSources)
+            return "--restore, --import and --salvage exclude each other.";
         int tickMs = _tickMs ?? UsualTickMs;
         if (Durable is { Peers.Count: > 0 } replica)
         {

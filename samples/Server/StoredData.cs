@@ -24,6 +24,9 @@ internal sealed class StoredData
     /// <summary>The file for a backup at each SIGHUP; null for none.</summary>
     public string? Backup { get; set; }
 
+    /// <summary>Whether more than one flag names the first content.</summary>
+    public bool HasSeveralSources => new[] { Restored, Imported, Salvaged }.Count(source => source is not null) > 1;
+
     /// <summary>Fills the directory.</summary>
     /// <exception cref="IOException">The directory is not empty, or its source cannot be used.</exception>
     public async Task FillAsync(string directory, ILogger logger)

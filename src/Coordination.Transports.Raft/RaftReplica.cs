@@ -74,7 +74,7 @@ public sealed class RaftReplica : IAsyncDisposable
     /// </exception>
     /// <exception cref="System.Net.Sockets.SocketException">
     /// This replica's address in <see cref="RaftReplicaOptions.Peers"/> is in use, or is not an address of this
-    /// machine.
+    /// machine. If a host name means another machine, a replica that may leave loopback listens on all addresses.
     /// </exception>
     /// <example><code>
     /// await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions

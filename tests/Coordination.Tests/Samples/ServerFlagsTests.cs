@@ -83,6 +83,14 @@ public sealed class ServerFlagsTests
     }
 
     [Fact]
+    public void A_directory_is_filled_from_one_source_only()
+    {
+        ServerFlags.Parse(["--data", "d", "--import", ".", "--salvage", "."], out string? fault);
+
+        Assert.Equal("--restore, --import and --salvage exclude each other.", fault);
+    }
+
+    [Fact]
     public void A_damaged_snapshot_ends_the_start() =>
         Assert.True(Assert.IsType<RaftReplicaOptions>(Parse("--data", "d").Ensemble).RefuseDamagedSnapshot);
 

@@ -58,6 +58,7 @@ internal sealed class DiskStorage(string root) : IStorage
     public void DeleteWithoutWaiting(List<string> names)
     {
         List<SafeFileHandle> held = [];
+        Action<SafeFileHandle> close = static file => file.Dispose();
         try
         {
             foreach (string name in names)
@@ -69,15 +70,17 @@ internal sealed class DiskStorage(string root) : IStorage
 
             foreach (string directory in names.Select(name => Path.GetDirectoryName(name) ?? "").Distinct())
                 SyncDirectory(directory);
+            close = DeletedFile.Free;
         }
-        catch
+        catch (StorageException error) when (error.LacksHandles)
         {
-            held.ForEach(file => file.Dispose());
-            throw;
+            // Without a durable deletion the files are not shortened. The log does not need one.
         }
-
-        if (held.Count > 0)
-            WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(() => held.ForEach(DeletedFile.Free)));
+        finally
+        {
+            if (held.Count > 0)
+                WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(() => held.ForEach(close)));
+        }
     }
 
     public IReadOnlyList<string> List(string directory) => Do(directory, "listed", static path =>

@@ -1,7 +1,7 @@
 namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>
-/// The segments that continue each other, up to the newest. Deletions are not synced, so a deleted segment may reappear
+/// The segments that continue each other, up to the newest. A deletion may be unsynced, so its segment may reappear
 /// after a power loss. It is then separate from the chain, or continues it at the front, where it does no harm.
 /// </summary>
 /// <param name="Segments">Their headers, the oldest first; at least one.</param>

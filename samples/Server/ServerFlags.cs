@@ -176,7 +176,7 @@ internal sealed class ServerFlags
         "--restore" => CanRead(value) && Is(Stored.Restored = value),
         "--import" => Directory.Exists(value) && Is(Stored.Imported = value),
         "--import-log" => Directory.Exists(value) && Is(Stored.ImportedLog = value),
-        "--salvage" => Directory.Exists(value) && Is(Stored.Salvaged = value),
+        "--salvage" => Directory.Exists(value) && Is(Stored.Salvaged = [.. Stored.Salvaged, value]),
         "--address" => IPAddress.TryParse(value, out IPAddress? address) && Is(_address = address),
         "--four-letter-words" => TryAllow(value.Split(',')),
         "--tls-cert" => CanRead(value) && Is(_certificate = value),

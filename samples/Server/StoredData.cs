@@ -18,14 +18,15 @@ internal sealed class StoredData
     /// <summary>Its <c>dataLogDir</c>, if it has one.</summary>
     public string? ImportedLog { get; set; }
 
-    /// <summary>The directory of a stopped replica to salvage; null for none.</summary>
-    public string? Salvaged { get; set; }
+    /// <summary>The directories of stopped replicas to salvage.</summary>
+    public IReadOnlyList<string> Salvaged { get; set; } = [];
 
     /// <summary>The file for a backup at each SIGHUP; null for none.</summary>
     public string? Backup { get; set; }
 
     /// <summary>Whether more than one flag names the first content.</summary>
-    public bool HasSeveralSources => new[] { Restored, Imported, Salvaged }.Count(source => source is not null) > 1;
+    public bool HasSeveralSources =>
+        new[] { Restored is not null, Imported is not null, Salvaged.Count > 0 }.Count(static isNamed => isNamed) > 1;
 
     /// <summary>Fills the directory.</summary>
     /// <exception cref="IOException">The directory is not empty, or its source cannot be used.</exception>
@@ -40,9 +41,9 @@ internal sealed class StoredData
         {
             RaftReplica.ImportZooKeeper(directory, Imported, ImportedLog, logger);
         }
-        else if (Salvaged is not null)
+        else if (Salvaged.Count > 0)
         {
-            RaftReplica.SalvageReplica(directory, Salvaged);
+            RaftReplica.SalvageReplicas(directory, Salvaged);
         }
     }
 

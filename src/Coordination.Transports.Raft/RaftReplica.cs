@@ -154,24 +154,28 @@ public sealed class RaftReplica : IAsyncDisposable
     }
 
     /// <summary>
-    /// Fills an empty directory from that of a stopped replica, after its cluster has lost the majority for good. A
-    /// replica that is started there founds a new cluster, as after <see cref="RestoreAsync"/>. It has every write that
-    /// had reached the survivor's disk, answered or not. For a cluster of several members, salvage the same copy for
-    /// each.
+    /// Fills an empty directory from those of stopped replicas, after their cluster has lost the majority for good. A
+    /// replica that is started there founds a new cluster, as after <see cref="RestoreAsync"/>. It has every write in
+    /// the newest of their logs, answered or not. For a cluster of several members, salvage the same copies for each.
     /// </summary>
     /// <param name="directory">
     /// The <see cref="RaftReplicaOptions.Directory"/>. It is created if it does not exist.
     /// </param>
-    /// <param name="survivor">The directory of the stopped replica. Its log and snapshots are not changed.</param>
+    /// <param name="survivors">
+    /// The directories of all replicas that are left, or copies. They must be writable, but their logs and snapshots
+    /// are not changed.
+    /// </param>
     /// <returns>The zxid of the last write.</returns>
     /// <exception cref="IOException">
-    /// The directory is not empty, or that of the survivor is in use, is damaged or has no data.
+    /// The directory is not empty, or that of a survivor is in use, is damaged or has no data.
     /// </exception>
-    public static Zxid SalvageReplica(string directory, string survivor)
+    public static Zxid SalvageReplicas(string directory, params IReadOnlyList<string> survivors)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(directory);
-        ArgumentException.ThrowIfNullOrWhiteSpace(survivor);
-        return Salvage.Fill(new DiskStorage(directory), new DiskStorage(survivor));
+        ArgumentNullException.ThrowIfNull(survivors);
+        if (survivors.Count == 0 || survivors.Any(string.IsNullOrWhiteSpace))
+            throw new ArgumentException("Name the directory of each survivor, and at least one.", nameof(survivors));
+        return Salvage.Fill(new DiskStorage(directory), [.. survivors.Select(path => new DiskStorage(path))]);
     }
 
     /// <summary>

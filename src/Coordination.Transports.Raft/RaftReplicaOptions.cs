@@ -37,8 +37,8 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     public bool EnforceQuota { get; set; }
 
     /// <summary>
-    /// Whether a start checks all snapshots, and fails if one is damaged or cannot be read. Otherwise it reads only the
-    /// newest. If that is damaged, it logs a warning, and uses the snapshot before and the log. Default: false.
+    /// Whether a start fails if the newest snapshot is damaged, or if a checksum of an older one is wrong. Otherwise it
+    /// logs a warning if the newest is damaged, and uses the snapshot before and the log. Default: false.
     /// </summary>
     public bool RefuseDamagedSnapshot { get; set; }
 

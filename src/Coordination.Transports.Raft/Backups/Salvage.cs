@@ -13,21 +13,46 @@ namespace Coordination.Transports.Raft.Backups;
 /// </summary>
 internal static class Salvage
 {
-    /// <summary>Fills an empty directory. Returns the zxid of the last command.</summary>
-    public static Zxid Fill(IStorage empty, IStorage survivor)
+    /// <summary>Fills an empty directory from the newest log. Returns the zxid of the last command.</summary>
+    public static Zxid Fill(IStorage empty, params IReadOnlyList<IStorage> survivors)
     {
         using IDisposable held = FoundingTree.Claim(empty);
         using SnapshotFileWriter founding = FoundingTree.Begin(empty);
-        ZnodeTree tree = Read(survivor);
+        ZnodeTree tree = ReadTree(survivors is [var only] ? only : FindNewest(survivors));
         FoundingTree.Write(founding, tree);
         return tree.LastZxid;
     }
 
-    private static ZnodeTree Read(IStorage survivor)
+    // By the rule of elections (Raft paper §5.4.1): the later term of the last entry, and then the longer log.
+    private static IStorage FindNewest(IReadOnlyList<IStorage> survivors)
+    {
+        Guid? cluster = null;
+        return survivors.MaxBy(survivor =>
+        {
+            using DataDirectory directory = DataDirectory.OpenJoined(survivor);
+            if ((cluster ??= directory.Identity.ClusterId) != directory.Identity.ClusterId)
+            {
+                throw new StorageException(StorageFault.Foreign,
+                    $"{survivor.Locate("")} belongs to another cluster than {survivors[0].Locate("")}.");
+            }
+
+            LogPosition last = ReadLog(directory).Last;
+            return (last.Term, last.Index);
+        })!; // Not null: there are several.
+    }
+
+    private static RecoveredLog ReadLog(DataDirectory directory)
+    {
+        using DurableMark mark = DurableMark.Open(directory.Storage);
+        return LogRecovery.Read(directory, mark.Batch, firstNeeded: 0).ToLog();
+    }
+
+    private static ZnodeTree ReadTree(IStorage survivor)
     {
         using DataDirectory directory = DataDirectory.OpenJoined(survivor);
-        using DurableMark mark = DurableMark.Open(survivor);
-        RecoveredLog log = LogRecovery.Read(directory, mark.Batch, firstNeeded: 0).ToLog();
+        RecoveredLog log = ReadLog(directory);
+        if (log.Last.Index == 0)
+            throw new StorageException(StorageFault.Foreign, $"{survivor.Locate("")} has not got any data yet.");
         RestoredTree restored = RestoredTree.Load(directory, log, SnapshotCheck.Refuse, newest: null, told: null);
         ZnodeTree tree = restored.Tree;
         var callers = new CallerCodec();

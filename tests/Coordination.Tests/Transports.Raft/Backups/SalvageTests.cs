@@ -38,6 +38,28 @@ public sealed class SalvageTests
         Assert.Equal(writes + 1, (await reader.GetChildrenAsync("/")).Names.Count);
     });
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public Task Of_several_survivors_the_one_with_the_newest_log_counts(bool isNamedFirst) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await world.StopAsync(1);
+        await using (CoordinationClient writer = await world.ConnectAsync("writer", 2))
+            await writer.CreateAsync("/late");
+        await world.StopAllAsync();
+        var other = new ReplicaUnderTest(simulation);
+        (SimulatedDisk stale, SimulatedDisk newest) = (world.DiskOf(1), world.DiskOf(2));
+
+        Salvage.Fill(other.Disk, isNamedFirst ? [newest, stale] : [stale, newest]);
+
+        await using RunningReplica replica = other.Start();
+        await using CoordinationClient reader = await BackupWorld.ConnectAsync(simulation, replica);
+        Assert.NotNull(await reader.ExistsAsync("/late"));
+    });
+
     [Fact]
     public Task A_member_without_a_majority_makes_no_backup() => Simulation.RunAsync(1, async simulation =>
     {
@@ -69,7 +91,7 @@ public sealed class SalvageTests
                 Assert.Equal(StorageFault.InUse, FaultOf(fresh, old));
             }
 
-            RaftReplica.SalvageReplica(fresh, old);
+            RaftReplica.SalvageReplicas(fresh, old);
 
             await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions { Directory = fresh });
             await using CoordinationClient reader = await CoordinationClient.ConnectAsync(replica.Transport);
@@ -82,5 +104,5 @@ public sealed class SalvageTests
     }
 
     private static StorageFault FaultOf(string directory, string survivor) =>
-        Assert.Throws<StorageException>(() => RaftReplica.SalvageReplica(directory, survivor)).Fault;
+        Assert.Throws<StorageException>(() => RaftReplica.SalvageReplicas(directory, survivor)).Fault;
 }

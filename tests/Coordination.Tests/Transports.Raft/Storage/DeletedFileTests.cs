@@ -29,7 +29,9 @@ public sealed class DeletedFileTests : IDisposable
     [Fact]
     public void A_file_of_nobody_else_is_shortened()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux tells whether others have a file open.");
+        if (!OperatingSystem.IsLinux())
+            return; // Only Linux tells whether others have a file open.
+
         File.Delete(_path);
 
         // The same descriptor, which outlives the call.
@@ -53,7 +55,9 @@ public sealed class DeletedFileTests : IDisposable
     [Fact]
     public async Task A_file_with_another_name_stays_whole()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Other systems shorten no file.");
+        if (!OperatingSystem.IsLinux())
+            return; // Other systems shorten no file.
+
         string link = Path.Combine(_folder.FullName, "link");
         using Process linking = Process.Start("ln", [_path, link]);
         await linking.WaitForExitAsync(TestContext.Current.CancellationToken);

@@ -251,9 +251,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     {
         if (recovered.Warning is { } warning)
             Log.Torn(_logger, warning);
-        Action<string> leftOut =
-            _options.RefuseDamagedSnapshot ? SnapshotCheck.Refuse : fault => Log.SnapshotLeftOut(_logger, fault);
-        RestoredTree restored = RestoredTree.Load(_directory, recovered, leftOut, newest, told);
+        RestoredTree restored = RestoredTree.Load(_directory, recovered, LeaveOut, newest, told);
         RaftCore core = FirstCore.Create(_options, _directory.Identity, restored, recovered, _random);
         _exchanges.Begin(restored.Header.Position.Index);
         CompareWithOptions(core.Members, isNew: told is not null);
@@ -307,6 +305,13 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             () => parts.Taker.LastZxid);
         _switch.Target = new PeerInbox(parts, _silent, _roster, levels, OnRemoved, Fail);
         return parts;
+    }
+
+    private void LeaveOut(string fault)
+    {
+        if (_options.RefuseDamagedSnapshot)
+            SnapshotCheck.Refuse(fault);
+        Log.SnapshotLeftOut(_logger, fault);
     }
 
     private void CompareWithOptions(Membership members, bool isNew)

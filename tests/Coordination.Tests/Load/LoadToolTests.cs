@@ -82,7 +82,7 @@ public sealed class LoadToolTests
         Assert.Equal("", run.Errors);
         string[] withDisk = [.. run.Lines.Where(line => line.Contains(", disk alone ", StringComparison.Ordinal))];
         Assert.Equal(4, withDisk.Count(line => line.Contains("per second: ours", StringComparison.Ordinal)));
-        Assert.Equal(8, withDisk.Count(line => line.Contains("per second: bare server", StringComparison.Ordinal)));
+        Assert.Equal(12, withDisk.Count(line => line.Contains("per second: bare server", StringComparison.Ordinal)));
     }
 
     [Theory]

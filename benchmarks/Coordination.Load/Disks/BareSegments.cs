@@ -11,6 +11,7 @@ internal sealed class BareSegments
     private const int SegmentBytes = 16 << 20;
     private const int BytesPerSync = 1 << 20;
     private const int BytesPerWrite = 64 << 10;
+    private const int BytesPerFreeing = 4 << 20;
 
     private readonly object _gate = new();
     private readonly byte[] _zeros = new byte[BytesPerWrite];
@@ -48,6 +49,10 @@ internal sealed class BareSegments
                 if ((offset + BytesPerWrite) % BytesPerSync == 0)
                     BareLog.Sync(file);
             }
+
+            // In steps, as a replica does it: the syncs of the log wait while the disk is told of freed blocks.
+            for (int length = SegmentBytes - BytesPerFreeing; length > 0; length -= BytesPerFreeing)
+                RandomAccess.SetLength(file, length);
         }
     }
 }

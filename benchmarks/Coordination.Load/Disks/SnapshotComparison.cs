@@ -10,7 +10,8 @@ namespace Coordination.Load.Disks;
 /// Measures what snapshots cost our durable server with a million znodes, under a full load of sets. The server decides
 /// when it takes them. Its throughput while it writes one is compared with that between snapshots. If it leaves little
 /// time between them, the comparison is with a second server. That one has only the znodes of the load, so its
-/// snapshots take almost no time.
+/// snapshots take almost no time. A bare server shows the pauses that the machine makes. The three take turns, because
+/// the speed of a shared machine drifts.
 /// </summary>
 /// <param name="name">The comparison's name.</param>
 /// <param name="share">The least allowed share of the throughput without a snapshot.</param>
@@ -21,6 +22,7 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
     private const string During = "during snapshots";
     private const string Between = "between snapshots";
     private const string Small = "with a small tree";
+    private const string Bare = "bare server";
     private const string Pause = "longest pause of the whole load, ms";
 
     // Shorter breaks are mostly the work of snapshots too: the server deletes the last one, and captures the next.
@@ -30,17 +32,35 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
 
     public async Task<bool> RunAsync(ComparisonContext context)
     {
-        var board = new Scoreboard(name, During);
-        var plan = new LoadPlan
+        await using LoadServer bareServer =
+            await LoadServer.StartAsync(ServerKind.BareDurableWithSegments, context.Servers);
+        await using LoadServer smallServer = await LoadServer.StartAsync(ServerKind.OursDurable, context.Servers);
+        await using LoadServer largeServer = await LoadServer.StartAsync(ServerKind.OursDurable, context.Servers);
+        Filling.Znodes(largeServer.EndPoint, Znodes).Dispose();
+        using var bare = new SnapshotPhases(dataDirectory: null);
+        using var small = new SnapshotPhases(smallServer.DataDirectory);
+        using var large = new SnapshotPhases(largeServer.DataDirectory);
+        for (int round = 0; round < context.Rounds; round++)
         {
-            Operation = LoadOperation.Set,
-            WarmUp = context.FirstWarmUp,
-            Measured = context.Rounds * context.Measured,
-        };
+            var plan = new LoadPlan
+            {
+                Operation = LoadOperation.Set,
+                WarmUp = round == 0 ? context.FirstWarmUp : context.WarmUp,
+                Measured = context.Measured,
+            };
+            await RunTurnAsync(context, During, largeServer, plan, large);
+            await RunTurnAsync(context, Small, smallServer, plan, small);
+            await RunTurnAsync(context, Bare, bareServer, plan, bare);
+        }
 
-        SnapshotPhases small = await MeasureAsync(context, plan, moreZnodes: 0);
+        var board = new Scoreboard(name, During);
+        Add(board, Bare, bare.Between, context.Report);
         Add(board, Small, small.Between, context.Report);
-        SnapshotPhases large = await MeasureAsync(context, plan, Znodes);
+        return Judge(context, board, large);
+    }
+
+    private bool Judge(ComparisonContext context, Scoreboard board, SnapshotPhases large)
+    {
         double writing = large.During.Time / (large.During.Time + large.Between.Time);
         context.Report.Say($"{name}: a snapshot is being written {100 * writing:0} % of the time");
         if (large.During.Time == TimeSpan.Zero)
@@ -62,16 +82,13 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
             & board.Judge(new Bar(Pause, mostPauseMs, IsMost: true) { IsAbsolute = true }, context.Report);
     }
 
-    private async Task<SnapshotPhases> MeasureAsync(ComparisonContext context, LoadPlan plan, int moreZnodes)
+    private async Task RunTurnAsync(
+        ComparisonContext context, string contestant, LoadServer server, LoadPlan plan, SnapshotPhases phases)
     {
-        await using LoadServer server = await LoadServer.StartAsync(ServerKind.OursDurable, context.Servers);
-        Filling.Znodes(server.EndPoint, moreZnodes).Dispose();
         await Generator.PrepareAsync(server.EndPoint, plan);
-        var phases = new SnapshotPhases();
-        using IDisposable following = phases.Follow(server.DataDirectory);
         LoadResult result = await RawGenerator.RunAsync(server, plan, phases.OnAnswer);
-        context.Report.Row($"{name}, {plan.Znodes + moreZnodes:N0}", $"{GeneratorKind.Raw}", server.Name, result);
-        return phases;
+        context.Report.Row($"{name}, {contestant}", $"{GeneratorKind.Raw}", server.Name, result);
+        await phases.EndTurnAsync();
     }
 
     private void Add(Scoreboard board, string contestant, SnapshotPhases.Phase phase, Report report)
@@ -79,8 +96,9 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
         board.Add(Figures.Throughput, contestant, phase.Throughput);
         report.Say(
             $"{name}: {contestant}: {phase.Throughput:N0} per second for {phase.Time.TotalSeconds:0.0} s, "
-            + $"p99 {phase.Latency.PercentileUs(99) / 1000:0.0} ms, longest pause {PauseMs(phase):0.0} ms");
+            + $"p99 {phase.Latency.PercentileUs(99) / 1000:0.0} ms, longest pause {PauseMs(phase):0.0} ms, "
+            + $"{phase.Pauses.Count(pause => pause.TotalMilliseconds > mostPauseMs)} of more than {mostPauseMs} ms");
     }
 
-    private static double PauseMs(SnapshotPhases.Phase phase) => phase.LongestPause.TotalMilliseconds;
+    private static double PauseMs(SnapshotPhases.Phase phase) => phase.Pauses.Max().TotalMilliseconds;
 }

@@ -7,31 +7,47 @@ namespace Coordination.Load.Disks;
 /// Sorts the answers of a load into two phases: while the server writes a snapshot, and while it writes none. A
 /// snapshot is being written from the creation of its <c>.tmp</c> file until this file is renamed.
 /// </summary>
-internal sealed class SnapshotPhases
+internal sealed class SnapshotPhases : IDisposable
 {
     private const string Unfinished = "*.tmp";
 
+    private static readonly TimeSpan TimeToFreeFiles = TimeSpan.FromSeconds(1);
+
     private readonly Lock _looking = new();
+    private readonly FileSystemWatcher? _watcher;
     private volatile Phase _current;
     private long _lastAnswer;
 
-    public SnapshotPhases() => _current = Between;
+    /// <param name="dataDirectory">The directory of our durable server; null for a server without snapshots.</param>
+    public SnapshotPhases(string? dataDirectory)
+    {
+        _current = Between;
+        if (dataDirectory is null)
+            return;
+        string snapshots = Path.Combine(dataDirectory, "snap");
+        _watcher = new FileSystemWatcher(snapshots) { NotifyFilter = NotifyFilters.FileName };
+        _watcher.Created += (_, _) => Look(snapshots);
+        _watcher.Renamed += (_, _) => Look(snapshots);
+        _watcher.EnableRaisingEvents = true;
+        Look(snapshots);
+    }
 
     public Phase During { get; } = new();
 
     public Phase Between { get; } = new();
 
-    /// <summary>Follows the snapshots in the directory of our durable server, until the result is disposed.</summary>
-    public IDisposable Follow(string dataDirectory)
+    /// <summary>Ends a load. Returns when the server is quiet, so that it does not disturb the next one.</summary>
+    public async Task EndTurnAsync()
     {
-        string snapshots = Path.Combine(dataDirectory, "snap");
-        var watcher = new FileSystemWatcher(snapshots) { NotifyFilter = NotifyFilters.FileName };
-        watcher.Created += (_, _) => Look(snapshots);
-        watcher.Renamed += (_, _) => Look(snapshots);
-        watcher.EnableRaisingEvents = true;
-        Look(snapshots);
-        return watcher;
+        _lastAnswer = 0;
+        for (bool wasWriting = true; wasWriting || _current == During;)
+        {
+            wasWriting = _current == During;
+            await Task.Delay(TimeToFreeFiles);
+        }
     }
+
+    public void Dispose() => _watcher?.Dispose();
 
     /// <summary>Counts an answer in the measured window. Only the generator's thread calls this.</summary>
     public void OnAnswer(long sentAt, long now)
@@ -60,8 +76,8 @@ internal sealed class SnapshotPhases
 
         public TimeSpan Time { get; private set; }
 
-        /// <summary>The longest time in which no connection got an answer.</summary>
-        public TimeSpan LongestPause { get; private set; }
+        /// <summary>The times of more than a millisecond in which no connection got an answer, after a zero.</summary>
+        public List<TimeSpan> Pauses { get; } = [TimeSpan.Zero];
 
         public double Throughput => Latency.Count / Time.TotalSeconds;
 
@@ -69,8 +85,8 @@ internal sealed class SnapshotPhases
         {
             Latency.Record(latencyTicks);
             Time += pause;
-            if (pause > LongestPause)
-                LongestPause = pause;
+            if (pause.Ticks > TimeSpan.TicksPerMillisecond)
+                Pauses.Add(pause);
         }
     }
 }

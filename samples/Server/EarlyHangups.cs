@@ -6,18 +6,22 @@ namespace Coordination.Samples.Server;
 
 /// <summary>
 /// Keeps SIGHUP from ending the process. With <c>--backup</c> the signal asks for a backup, and a timer may send it
-/// during a long start.
+/// during a long start. It also lets the signal through if the process has inherited it as ignored.
 /// </summary>
-internal sealed class EarlyHangups : IDisposable
+internal sealed partial class EarlyHangups : IDisposable
 {
+    private const int Hangup = 1; // SIGHUP
+
     private readonly PosixSignalRegistration? _registration;
     private volatile bool _isOver;
 
     /// <param name="args">The command line, which is not parsed yet. Without <c>--backup</c> nothing changes.</param>
     public EarlyHangups(string[] args)
     {
-        if (args.Contains("--backup", StringComparer.Ordinal))
-            _registration = PosixSignalRegistration.Create(PosixSignal.SIGHUP, OnSignal);
+        if (!args.Contains("--backup", StringComparer.Ordinal))
+            return;
+        StopIgnoring();
+        _registration = PosixSignalRegistration.Create(PosixSignal.SIGHUP, OnSignal);
     }
 
     /// <summary>The logger. It is set later, because signals must be handled while it is created.</summary>
@@ -27,6 +31,18 @@ internal sealed class EarlyHangups : IDisposable
     public void End() => _isOver = true;
 
     public void Dispose() => _registration?.Dispose();
+
+    // .NET installs no handler for a signal that is ignored, as SIGHUP is under nohup. With the default action, a
+    // terminal that closes before the registration would end the process. So the signal gets a handler without effect:
+    // getpid(2), which is safe to call there.
+    private static void StopIgnoring()
+    {
+        if (!OperatingSystem.IsWindows())
+            _ = SetHandler(Hangup, NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "getpid"));
+    }
+
+    [LibraryImport("libc", EntryPoint = "signal")]
+    private static partial nint SetHandler(int signal, nint handler);
 
     private void OnSignal(PosixSignalContext signal)
     {

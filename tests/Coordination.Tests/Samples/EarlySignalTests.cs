@@ -8,6 +8,8 @@ namespace Coordination.Tests.Samples;
 /// </summary>
 public sealed class EarlySignalTests : IDisposable
 {
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+
     private readonly string _directory = Directory.CreateTempSubdirectory("coordination-signals-").FullName;
     private Process? _server;
 
@@ -33,10 +35,13 @@ public sealed class EarlySignalTests : IDisposable
         Assert.Equal(0, server.ExitCode);
     }
 
-    [Fact]
-    public async Task SIGHUP_is_ignored_with_a_warning_until_it_can_write_a_backup()
+    // The second case is that of nohup.
+    [Theory]
+    [InlineData("--default-signal=HUP")]
+    [InlineData("--ignore-signal=HUP")]
+    public async Task SIGHUP_is_ignored_with_a_warning_until_it_can_write_a_backup(string inherited)
     {
-        (Process server, FileStream secret) = await StartAsync();
+        (Process server, FileStream secret) = await StartAsync(inherited);
 
         await using (secret)
         {
@@ -61,18 +66,23 @@ public sealed class EarlySignalTests : IDisposable
     {
         string read = "";
         while (!read.Contains(text, StringComparison.Ordinal))
-            read += await reader.ReadLineAsync(Cancelled) ?? throw new EndOfStreamException($"No '{text}' in: {read}");
+        {
+            read += await reader.ReadLineAsync(Cancelled).AsTask().WaitAsync(Patience, Cancelled)
+                ?? throw new EndOfStreamException($"No '{text}' in: {read}");
+        }
+
         return read;
     }
 
     /// <summary>Returns when the server has opened the pipe.</summary>
-    private async Task<(Process Server, FileStream Secret)> StartAsync()
+    /// <param name="inherited">Options of <c>env</c> that set the actions of signals.</param>
+    private async Task<(Process Server, FileStream Secret)> StartAsync(params string[] inherited)
     {
         TestScale.SkipIfQuick();
         string pipe = Path.Combine(_directory, "secret");
         await RunAsync("mkfifo", pipe);
-        _server = SampleRun.Start(
-            "Server", "--client-port", "0", "--data", Path.Combine(_directory, "data"),
+        _server = SampleRun.StartBy(
+            "env", inherited, "Server", "--client-port", "0", "--data", Path.Combine(_directory, "data"),
             "--backup", Path.Combine(_directory, "backup"), "--peer-secret-file", pipe);
         Task<FileStream> opened = Task.Run(() => File.Open(pipe, FileMode.Open, FileAccess.Write, FileShare.ReadWrite));
         return (_server, await opened.WaitAsync(Cancelled));

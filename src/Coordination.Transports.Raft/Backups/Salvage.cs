@@ -55,6 +55,7 @@ internal static class Salvage
             throw new StorageException(StorageFault.Foreign, $"{survivor.Locate("")} has not got any data yet.");
         RestoredTree restored = RestoredTree.Load(directory, log, SnapshotCheck.Refuse, newest: null, told: null);
         ZnodeTree tree = restored.Tree;
+        long timeMs = tree.LastTimeMs;
         var callers = new CallerCodec();
         List<Change> changes = [];
         foreach (Entry entry in log.After(restored.Header.Position).Span)
@@ -62,8 +63,7 @@ internal static class Salvage
             if (entry.Kind != EntryKind.Command)
                 continue;
             Command command = CommandEntry.Read(entry, callers, out _);
-            long timeMs = Math.Max(command.TimeMs, tree.LastTimeMs);
-            tree.Apply(command with { Zxid = restored.Origin.ZxidAt(entry.Index), TimeMs = timeMs }, changes);
+            tree.Apply(CommandEntry.Stamp(command, entry.Index, restored.Origin, ref timeMs), changes);
             changes.Clear();
         }
 

@@ -149,15 +149,12 @@ internal sealed class ApplierActor(
     private LoggedCommand Read(Entry entry, out bool isOwn)
     {
         Command command = CommandEntry.Read(entry, _callers, out EntryOrigin origin);
-
-        // The clocks of replicas differ, but the time of the tree never goes back.
         if (_timeMs - command.TimeMs > MostBehindMs && _behind.Add(origin.Replica))
             Behind?.Invoke(origin.Replica, TimeSpan.FromMilliseconds(_timeMs - command.TimeMs));
-        _timeMs = Math.Max(_timeMs, command.TimeMs);
 
         isOwn = origin.Replica == log.Replica && _awaited.TryPeek(out Proposed next) && next.Number == origin.Number;
         return new LoggedCommand(
-            command with { Zxid = _origin.ZxidAt(entry.Index), TimeMs = _timeMs },
+            CommandEntry.Stamp(command, entry.Index, _origin, ref _timeMs),
             isOwn ? _awaited.Dequeue().Origin : null);
     }
 

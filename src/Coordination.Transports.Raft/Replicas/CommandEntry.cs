@@ -1,10 +1,11 @@
+using System.Runtime.CompilerServices;
 using Coordination.Raft;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Tree.Commands;
 
 namespace Coordination.Transports.Raft.Replicas;
 
-/// <summary>Decodes the entries of the log that are commands.</summary>
+/// <summary>Decodes the entries of the log that are commands, and gives them their zxids and times.</summary>
 internal static class CommandEntry
 {
     /// <summary>Returns the command without its zxid. Its time is that of the replica that has proposed it.</summary>
@@ -16,5 +17,20 @@ internal static class CommandEntry
             && CommandCodec.TryRead(entry.Payload[EntryOrigin.Length..], out Command command, out fault, callers)
             ? command
             : throw new StorageException(StorageFault.TooNew, $"Entry {entry.Index} cannot be applied: {fault}.");
+    }
+
+    /// <summary>
+    /// Returns a command as the tree gets it. Its zxid follows from its index. The clocks of replicas differ, but the
+    /// time of the tree never goes back.
+    /// </summary>
+    /// <param name="command">The result of <see cref="Read"/>.</param>
+    /// <param name="index">The index of its entry.</param>
+    /// <param name="cluster">The origin of the cluster.</param>
+    /// <param name="timeMs">The time of the command before it. It becomes the time of this one.</param>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Command Stamp(in Command command, long index, in ClusterOrigin cluster, ref long timeMs)
+    {
+        timeMs = Math.Max(timeMs, command.TimeMs);
+        return command with { Zxid = cluster.ZxidAt(index), TimeMs = timeMs };
     }
 }

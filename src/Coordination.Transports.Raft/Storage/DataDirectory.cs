@@ -32,33 +32,15 @@ internal sealed class DataDirectory : IDisposable
 
     /// <summary>Opens the directory of a replica. Creates it if it does not exist.</summary>
     /// <param name="storage">The directory.</param>
-    /// <param name="replicaId">The number that the replica must have; 0 for any.</param>
+    /// <param name="replicaId">The number that the replica must have.</param>
     /// <param name="options">The options; null for the defaults.</param>
-    public static DataDirectory Open(IStorage storage, byte replicaId, StorageOptions? options = null)
-    {
-        var directory = new DataDirectory(storage, options ?? new StorageOptions(), Hold(storage));
-        try
-        {
-            directory.ReadIdentity(replicaId);
-            directory.Snapshots.DeleteUnfinished();
-            return directory;
-        }
-        catch
-        {
-            directory.Dispose();
-            throw;
-        }
-    }
+    public static DataDirectory Open(IStorage storage, byte replicaId, StorageOptions? options = null) =>
+        Open(storage, options ?? new StorageOptions(), directory => directory.IdentifyAs(replicaId));
 
     /// <summary>Opens the directory of any replica that has a log.</summary>
-    public static DataDirectory OpenJoined(IStorage storage)
-    {
-        DataDirectory? directory = IsUsed(storage) ? Open(storage, replicaId: 0) : null;
-        if (directory is { Identity.HasJoined: true })
-            return directory;
-        directory?.Dispose();
-        throw new StorageException(StorageFault.Foreign, $"{storage.Locate("")} holds no data of a replica.");
-    }
+    public static DataDirectory OpenJoined(IStorage storage) => IsUsed(storage)
+        ? Open(storage, new StorageOptions(), static directory => directory.IdentifyAsJoined())
+        : throw NoData(storage);
 
     /// <summary>
     /// Locks the directory of a replica by files in it. Creates it if it does not exist. The directory itself stays
@@ -94,29 +76,65 @@ internal sealed class DataDirectory : IDisposable
 
     public void Dispose() => _lock.Dispose();
 
-    private void ReadIdentity(byte replicaId)
+    private static DataDirectory Open(IStorage storage, StorageOptions options, Action<DataDirectory> identify)
     {
-        string path = Storage.Locate(IdentityName);
-        using IStorageFile? file = Storage.Open(IdentityName);
-        if (file is null)
+        var directory = new DataDirectory(storage, options, Hold(storage));
+        try
         {
-            RefuseFilesWithoutIdentity(path);
+            identify(directory);
+            directory.Snapshots.DeleteUnfinished();
+            return directory;
+        }
+        catch
+        {
+            directory.Dispose();
+            throw;
+        }
+    }
+
+    private static StorageException NoData(IStorage storage) =>
+        new(StorageFault.Foreign, $"{storage.Locate("")} holds no data of a replica.");
+
+    private void IdentifyAs(byte replicaId)
+    {
+        if (!TryReadIdentity())
+        {
             FoundingTree.RefuseUnfinished(Storage);
             WriteIdentity(new ReplicaIdentity(
                 replicaId, ReplicaIdentity.NewIncarnation(Options.Time.GetUtcNow(), Options.Random), Guid.Empty));
             return;
         }
 
-        byte[] bytes = new byte[MostIdentityBytes];
-        Identity = ReplicaIdentity.Parse(bytes.AsSpan(0, file.Read(0, bytes)), path);
-        if (replicaId != 0 && Identity.ReplicaId != replicaId)
+        if (Identity.ReplicaId != replicaId)
         {
             throw new StorageException(StorageFault.Foreign,
-                $"{path} belongs to replica {Identity.ReplicaId}, not to replica {replicaId}.");
+                $"{Storage.Locate(IdentityName)} belongs to replica {Identity.ReplicaId}, not to replica {replicaId}.");
         }
 
         // A killed process may have left a file name that is not durable yet.
         Storage.SyncDirectory("");
+    }
+
+    private void IdentifyAsJoined()
+    {
+        if (!TryReadIdentity() || !Identity.HasJoined)
+            throw NoData(Storage);
+    }
+
+    /// <summary>Returns false if the directory is new.</summary>
+    private bool TryReadIdentity()
+    {
+        string path = Storage.Locate(IdentityName);
+        using IStorageFile? file = Storage.Open(IdentityName);
+        if (file is null)
+        {
+            RefuseFilesWithoutIdentity(path);
+            return false;
+        }
+
+        byte[] bytes = new byte[MostIdentityBytes];
+        Identity = ReplicaIdentity.Parse(bytes.AsSpan(0, file.Read(0, bytes)), path);
+        return true;
     }
 
     /// <summary>Whether a directory has the data of a replica.</summary>

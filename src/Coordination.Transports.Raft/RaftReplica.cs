@@ -166,8 +166,10 @@ public sealed class RaftReplica : IAsyncDisposable
     /// are not changed.
     /// </param>
     /// <returns>The zxid of the last write.</returns>
+    /// <exception cref="ArgumentException">No survivor is named, or a path is null, empty or white space.</exception>
     /// <exception cref="IOException">
-    /// The directory is not empty, or that of a survivor is in use, is damaged or has no data.
+    /// The directory is not empty; that of a survivor is in use, is damaged or has no data; or the survivors belong to
+    /// different clusters.
     /// </exception>
     public static Zxid SalvageReplicas(string directory, params IReadOnlyList<string> survivors)
     {

@@ -1,3 +1,4 @@
+using Coordination.Raft;
 using Coordination.Testing;
 using Coordination.Tests.Transports.Raft.Replicas;
 using Coordination.Transports.Raft;
@@ -60,6 +61,46 @@ public sealed class SalvageTests
         Assert.NotNull(await reader.ExistsAsync("/late"));
     });
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public Task A_later_term_counts_more_than_a_longer_log(bool isNamedFirst) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        (byte deposed, byte follower) = (world.Leader, (byte)((world.Leader % 3) + 1));
+        await StopWithUnansweredWritesAsync(simulation, world, deposed);
+        await using (CoordinationClient writer = await world.ConnectAsync("writer", follower))
+            await writer.CreateAsync("/answered");
+        await world.StopAllAsync();
+        var other = new ReplicaUnderTest(simulation);
+        (SimulatedDisk longer, SimulatedDisk later) = (world.DiskOf(deposed), world.DiskOf(follower));
+        Assert.True(EndOf(longer).Index > EndOf(later).Index && EndOf(longer).Term < EndOf(later).Term);
+
+        Salvage.Fill(other.Disk, isNamedFirst ? [later, longer] : [longer, later]);
+
+        await using RunningReplica replica = other.Start();
+        await using CoordinationClient reader = await BackupWorld.ConnectAsync(simulation, replica);
+        Assert.NotNull(await reader.ExistsAsync("/answered"));
+        Assert.Null(await reader.ExistsAsync("/unanswered-0"));
+    });
+
+    [Fact]
+    public Task Survivors_of_two_clusters_are_refused() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest[] survivors = [new(simulation, life: 1), new(simulation, life: 2)];
+        foreach (ReplicaUnderTest survivor in survivors)
+            await survivor.Start().DisposeAsync();
+        SimulatedDisk empty = new ReplicaUnderTest(simulation).Disk;
+
+        StorageException refused =
+            Assert.Throws<StorageException>(() => Salvage.Fill(empty, survivors[0].Disk, survivors[1].Disk));
+
+        Assert.Contains("belongs to another cluster", refused.Message, StringComparison.Ordinal);
+        Assert.Empty(empty.Files);
+    });
+
     [Fact]
     public Task A_member_without_a_majority_makes_no_backup() => Simulation.RunAsync(1, async simulation =>
     {
@@ -101,6 +142,26 @@ public sealed class SalvageTests
         {
             root.Delete(recursive: true);
         }
+    }
+
+    /// <summary>Cuts the leader off, and stops it when its log has writes that no other replica has.</summary>
+    private static async Task StopWithUnansweredWritesAsync(Simulation simulation, MemberWorld world, byte leader)
+    {
+        CoordinationClient client = await BackupWorld.ConnectAsync(simulation, world.Replicas[leader]);
+        foreach (byte id in world.Replicas.Keys)
+            world.Network.Cut(leader, id);
+        Task[] writes = [.. Enumerable.Range(0, 20).Select(i => client.CreateAsync($"/unanswered-{i}").AsTask())];
+        await world.PassAsync(100);
+        await world.StopAsync(leader);
+        await client.DisposeAsync();
+        await Assert.ThrowsAnyAsync<CoordinationException>(() => Task.WhenAll(writes));
+    }
+
+    private static LogPosition EndOf(SimulatedDisk disk)
+    {
+        using DataDirectory directory = DataDirectory.OpenJoined(disk.Copy());
+        using WriteAheadLog log = WriteAheadLog.Open(directory, out RecoveredLog recovered);
+        return recovered.Last;
     }
 
     private static StorageFault FaultOf(string directory, string survivor) =>

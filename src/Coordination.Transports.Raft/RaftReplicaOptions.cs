@@ -37,8 +37,9 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     public bool EnforceQuota { get; set; }
 
     /// <summary>
-    /// Whether a start fails if the newest snapshot is damaged, or if a checksum of an older one is wrong. Otherwise it
-    /// logs a warning if the newest is damaged, and uses the snapshot before and the log. Default: false.
+    /// Whether a start fails if the newest snapshot is damaged, or if an older one is cut short or has a wrong
+    /// checksum. Otherwise it logs a warning if the newest is damaged, and uses the snapshot before and the log.
+    /// Default: false.
     /// </summary>
     public bool RefuseDamagedSnapshot { get; set; }
 

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using Coordination.Raft;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Tree.Snapshots;
@@ -14,7 +15,7 @@ internal static class SnapshotCheck
         throw new StorageException(
             StorageFault.Damaged, $"{fault} If there is another snapshot, move this one away to do without it.");
 
-    /// <summary>Checks the checksums of the snapshots that a start does not load.</summary>
+    /// <summary>Checks the checksums and the ends of the snapshots that a start does not load.</summary>
     public static void RequireOlderWhole(SnapshotFiles files)
     {
         foreach (LogPosition position in files.List().Skip(1))
@@ -34,16 +35,21 @@ internal static class SnapshotCheck
         long offset = length;
         for (int read; (read = file.Read(offset, piece)) > 0;)
         {
-            for (ReadOnlySpan<byte> rest = piece.AsSpan(0, read); !rest.IsEmpty; chunks.Skip(chunks.Payload.Length))
+            for (ReadOnlySpan<byte> rest = piece.AsSpan(0, read); !rest.IsEmpty;)
             {
                 int used = chunks.Take(rest, out string? fault);
                 offset += used;
                 if (fault is not null)
                     return $"at offset {offset}: {fault}";
                 rest = rest[used..];
+                chunks.Skip(Math.Max(0, chunks.Payload.Length - sizeof(ulong))); // The end mark may span two chunks.
             }
         }
 
-        return chunks.IsWithinChunk ? $"at offset {offset}: The snapshot ends too early." : null;
+        // A file that is cut between two chunks has no wrong checksum.
+        bool isEnded = !chunks.IsWithinChunk
+            && BinaryPrimitives.TryReadUInt64LittleEndian(chunks.Payload, out ulong end)
+            && end == SnapshotFormat.EndMagic;
+        return isEnded ? null : $"at offset {offset}: The snapshot ends too early.";
     }
 }

@@ -1,0 +1,91 @@
+using System.Buffers.Binary;
+using Coordination.Testing;
+using Coordination.Tests.Transports.Raft.Backups;
+using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Storage;
+using Coordination.Tree.Snapshots;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>The older snapshot of a replica that refuses damaged ones. A start checks it without loading it.</summary>
+public sealed class SnapshotCheckTests
+{
+    [Fact]
+    public Task One_that_is_cut_at_the_end_of_any_chunk_is_refused() => Simulation.RunAsync(1, async simulation =>
+    {
+        (ReplicaUnderTest world, string name) = await WriteSnapshotsAsync(simulation, dataBytes: 900_000);
+        byte[] whole = [.. world.Disk.Files[name].Bytes];
+        List<int> starts = StartsOfChunks(world.Disk, name);
+        Assert.Equal(3, starts.Count);
+
+        foreach (int cut in starts)
+        {
+            Replace(world.Disk, name, whole.AsSpan(0, cut));
+
+            StorageException refused = Assert.Throws<StorageException>(() => world.Start());
+
+            string fault = $"disk:{name} is damaged: at offset {cut}: The snapshot ends too early.";
+            Assert.StartsWith(fault, refused.Message, StringComparison.Ordinal);
+        }
+
+        Replace(world.Disk, name, whole);
+        await world.Start().DisposeAsync();
+    });
+
+    [Fact]
+    public Task One_whose_end_mark_spans_two_chunks_is_whole() => Simulation.RunAsync(1, async simulation =>
+    {
+        (ReplicaUnderTest world, string name) = await WriteSnapshotsAsync(simulation, dataBytes: 1);
+        byte[] whole = [.. world.Disk.Files[name].Bytes];
+        int start = Assert.Single(StartsOfChunks(world.Disk, name));
+        byte[] payload = whole[(start + SnapshotFormat.ChunkHeaderBytes)..];
+
+        for (int last = 1; last <= sizeof(ulong); last++)
+        {
+            Replace(world.Disk, name, [.. whole[..start], .. ChunkOf(payload[..^last]), .. ChunkOf(payload[^last..])]);
+
+            SnapshotCheck.RequireOlderWhole(new SnapshotFiles(world.Disk));
+        }
+    });
+
+    /// <summary>Returns a stopped replica with two snapshots, and the name of the older one.</summary>
+    private static async Task<(ReplicaUnderTest World, string Name)> WriteSnapshotsAsync(
+        Simulation simulation, int dataBytes)
+    {
+        var world = new ReplicaUnderTest(simulation)
+        {
+            SegmentBytes = 1 << 20,
+            Configure = static options => options.RefuseDamagedSnapshot = true,
+        };
+        await using RunningReplica replica = world.Start();
+        await using CoordinationClient client = await BackupWorld.ConnectAsync(simulation, replica);
+        for (int i = 0; i < 3 || new SnapshotFiles(world.Disk).List().Count < 2; i++)
+            await client.CreateAsync($"/{i}", new byte[i < 3 ? dataBytes : 0]);
+        return (world, $"snap/{world.Disk.List("snap").Min(StringComparer.Ordinal)}");
+    }
+
+    private static List<int> StartsOfChunks(SimulatedDisk disk, string name)
+    {
+        using IStorageFile file = disk.Open(name)!; // Not null: it was listed.
+        Assert.True(SnapshotHeader.TryRead(file, out _, out int offset));
+        List<int> starts = [];
+        byte[] header = new byte[SnapshotFormat.ChunkHeaderBytes];
+        for (; file.Read(offset, header) > 0; offset += header.Length + BinaryPrimitives.ReadInt32LittleEndian(header))
+            starts.Add(offset);
+        return starts;
+    }
+
+    private static byte[] ChunkOf(byte[] payload)
+    {
+        byte[] header = new byte[SnapshotFormat.ChunkHeaderBytes];
+        BinaryPrimitives.WriteInt32LittleEndian(header, payload.Length);
+        BinaryPrimitives.WriteUInt32LittleEndian(header.AsSpan(sizeof(int)), SnapshotFormat.Crc32C(payload));
+        return [.. header, .. payload];
+    }
+
+    private static void Replace(SimulatedDisk disk, string name, ReadOnlySpan<byte> bytes)
+    {
+        using IStorageFile file = disk.Create(name);
+        file.Write(0, bytes);
+    }
+}

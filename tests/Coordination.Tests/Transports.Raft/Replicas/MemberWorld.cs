@@ -55,6 +55,9 @@ internal sealed class MemberWorld(Simulation simulation)
     /// <summary>See <see cref="RaftReplicaOptions.FixedPeers"/>. It counts from a replica's next start on.</summary>
     public bool FixedPeers { get; set; }
 
+    /// <summary>Whether replicas serve reads without a majority, and clients accept that.</summary>
+    public bool AllowsReadOnly { get; init; }
+
     public static RaftPeer[] Peers(params byte[] ids) => [.. ids.Select(id => new RaftPeer(id, $"host{id}:1"))];
 
     /// <summary>Starts a replica with what its disk has; a new one with an empty one.</summary>
@@ -81,6 +84,7 @@ internal sealed class MemberWorld(Simulation simulation)
             options.FindPeers = Registry is { } registry ? token => registry(id, token) : null;
             options.FounderCount = FounderCount;
             options.FixedPeers = FixedPeers;
+            options.ReadOnlyWithoutQuorum = AllowsReadOnly;
         };
         IPeers network = Registry is null ? Network.Connect(id) : new AddressedPeers(Network.Connect(id));
         return Replicas[id] = _latest = machine.Start(network, peers);
@@ -140,6 +144,7 @@ internal sealed class MemberWorld(Simulation simulation)
         new CoordinationClientOptions
         {
             SessionTimeout = SessionTimeout,
+            AcceptsReadOnly = AllowsReadOnly,
             TimeProvider = simulation.TimeProvider,
             Random = simulation.Random.Fork($"client {name}"),
             MostBrokenConnections = null,

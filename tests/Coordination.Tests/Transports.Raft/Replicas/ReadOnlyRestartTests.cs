@@ -1,0 +1,98 @@
+using Coordination.Testing;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>
+/// A replica restarts without a majority, and serves reads. It stores its commit index only with later entries, so it
+/// has not applied the last write that it showed before.
+/// </summary>
+public sealed class ReadOnlyRestartTests
+{
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public Task A_client_that_has_seen_more_waits_for_the_majority(bool hasSessionOfQuorum) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { AllowsReadOnly = true };
+        await world.StartThreeAsync();
+        await using CoordinationClient writer = await world.ConnectAsync("writer", 1);
+        await WriteAndLoseMajorityAsync(world, writer);
+        await using CoordinationClient reader = await world.ConnectAsync("reader", 1);
+        CoordinationClient client = hasSessionOfQuorum ? writer : reader;
+        Assert.NotNull(await client.ExistsAsync("/last"));
+
+        await RestartAsync(world);
+
+        Task<bool> found = FindLastAsync(client);
+        await world.PassAsync(5 * (int)world.SessionTimeout.TotalMilliseconds); // The client gives its session up.
+        Assert.False(found.IsCompleted);
+        world.Start(2, 1, 2, 3);
+        Assert.True(await found);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_new_client_reads_older_data_than_the_replica_has_shown() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { AllowsReadOnly = true };
+        await world.StartThreeAsync();
+        await using CoordinationClient writer = await world.ConnectAsync("writer", 1);
+        await WriteAndLoseMajorityAsync(world, writer);
+
+        await RestartAsync(world);
+
+        await using CoordinationClient client = await world.ConnectAsync("new", 1);
+        Assert.NotNull(await client.ExistsAsync("/first"));
+        Assert.Null(await client.ExistsAsync("/last"));
+        await world.StopAllAsync();
+    });
+
+    private static async Task WriteAndLoseMajorityAsync(MemberWorld world, CoordinationClient writer)
+    {
+        await writer.CreateAsync("/first");
+        await writer.CreateAsync("/last");
+        foreach (byte id in (byte[])[2, 3])
+        {
+            world.Network.Cut(1, id);
+            world.Network.Cut(id, 1);
+        }
+
+        await world.StopAsync(2);
+        await world.StopAsync(3);
+        world.Network.Heal();
+        await WaitForReadOnlyAsync(world);
+    }
+
+    private static async Task RestartAsync(MemberWorld world)
+    {
+        Zxid shown = world.Replicas[1].Ensemble.LastZxid;
+        await world.StopAsync(1);
+        world.Start(1, 1, 2, 3);
+        await WaitForReadOnlyAsync(world);
+        Assert.True(world.Replicas[1].Ensemble.LastZxid < shown);
+    }
+
+    private static async Task WaitForReadOnlyAsync(MemberWorld world)
+    {
+        while (world.Replicas[1].Ensemble.Mode != "read-only")
+            await world.PassAsync(100);
+    }
+
+    /// <summary>Asks until a server answers.</summary>
+    private static async Task<bool> FindLastAsync(CoordinationClient client)
+    {
+        while (true)
+        {
+            try
+            {
+                return await client.ExistsAsync("/last") is not null;
+            }
+            catch (CoordinationException error)
+                when (error.Code is ErrorCode.SessionExpired or ErrorCode.OperationTimeout)
+            {
+                // No server has taken the client yet.
+            }
+        }
+    }
+}

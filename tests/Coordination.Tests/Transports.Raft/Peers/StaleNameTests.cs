@@ -12,12 +12,15 @@ namespace Coordination.Tests.Transports.Raft.Peers;
 
 /// <summary>
 /// The name of a replica still means the address of the pod that it has replaced. It is the only member, so it dials
-/// nothing.
+/// nothing. A machine may let programs bind any address (Linux: <c>ip_nonlocal_bind</c>). There the replica cannot tell
+/// that the address is another machine's, and listens on it.
 /// </summary>
 public sealed class StaleNameTests : IDisposable
 {
     private const string Name = "orders-0.orders";
     private const string OldAddress = "192.0.2.1"; // For documentation only (RFC 5737).
+
+    private static readonly bool BindsOldAddress = TryBind(IPAddress.Parse(OldAddress), port: 0) == SocketError.Success;
 
     private readonly int _port = FreePorts.Draw(1)[0];
     private readonly RecordingLogger _log = new();
@@ -25,11 +28,17 @@ public sealed class StaleNameTests : IDisposable
     public void Dispose() => _log.Dispose();
 
     [Fact]
-    public async Task The_replica_listens_on_all_addresses()
+    public async Task The_replica_listens_on_all_addresses_if_it_cannot_bind_the_old_one()
     {
         await using TcpPeers peers = Start(Name, new RaftReplicaOptions { PeerSecret = "secret" });
 
-        Assert.Equal(SocketError.AddressAlreadyInUse, Assert.Throws<SocketException>(TakePort).SocketErrorCode);
+        if (BindsOldAddress)
+        {
+            AssertListensOnlyOnOldAddress();
+            return;
+        }
+
+        Assert.Equal(SocketError.AddressAlreadyInUse, TryBind(IPAddress.Loopback, _port));
         Assert.Contains($"means {OldAddress}", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
     }
 
@@ -38,7 +47,8 @@ public sealed class StaleNameTests : IDisposable
     {
         Assert.Throws<OptionsValidationException>(() => Start(Name, new RaftReplicaOptions()));
 
-        TakePort();
+        Assert.Equal(SocketError.Success, TryBind(IPAddress.Loopback, _port));
+        Assert.NotEqual(SocketError.AddressAlreadyInUse, TryBind(IPAddress.Parse(OldAddress), _port));
     }
 
     [Fact]
@@ -50,19 +60,40 @@ public sealed class StaleNameTests : IDisposable
     }
 
     [Fact]
-    public void An_ip_address_of_another_machine_is_refused()
+    public async Task An_ip_address_of_another_machine_is_refused_if_it_cannot_be_bound()
     {
         var options = new RaftReplicaOptions { PeerSecret = "secret" };
+        if (BindsOldAddress)
+        {
+            await using TcpPeers peers = Start(OldAddress, options);
+            AssertListensOnlyOnOldAddress();
+            return;
+        }
 
         SocketException error = Assert.Throws<SocketException>(() => Start(OldAddress, options));
 
         Assert.StartsWith($"Peers has 1={OldAddress}:{_port}: ", error.Message, StringComparison.Ordinal);
     }
 
-    private void TakePort()
+    private static SocketError TryBind(IPAddress address, int port)
     {
-        using var listener = new TcpListener(IPAddress.Loopback, _port);
-        listener.Start();
+        using var listener = new TcpListener(address, port);
+        try
+        {
+            listener.Start();
+            return SocketError.Success;
+        }
+        catch (SocketException error)
+        {
+            return error.SocketErrorCode;
+        }
+    }
+
+    private void AssertListensOnlyOnOldAddress()
+    {
+        Assert.Equal(SocketError.AddressAlreadyInUse, TryBind(IPAddress.Parse(OldAddress), _port));
+        Assert.Equal(SocketError.Success, TryBind(IPAddress.Loopback, _port));
+        Assert.Empty(_log.Lines);
     }
 
     private TcpPeers Start(string host, RaftReplicaOptions options)

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using Coordination.Transports.Raft.Storage;
 using Microsoft.Win32.SafeHandles;
 
@@ -8,6 +9,8 @@ namespace Coordination.Tests.Transports.Raft.Storage;
 public sealed class DeletedFileTests : IDisposable
 {
     private const int Length = 10 << 20;
+    private const int SetLease = 1024; // F_SETLEASE
+    private const int WriteLease = 1;  // F_WRLCK
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("coordination-deleted-");
     private readonly string _path;
@@ -20,6 +23,8 @@ public sealed class DeletedFileTests : IDisposable
         RandomAccess.SetLength(_file, Length);
     }
 
+    private delegate int FileControl(SafeFileHandle file, int command, int argument);
+
     public void Dispose()
     {
         _file.Dispose();
@@ -27,7 +32,7 @@ public sealed class DeletedFileTests : IDisposable
     }
 
     [Fact]
-    public void A_file_of_nobody_else_is_shortened()
+    public void A_file_of_nobody_else_is_shortened_if_a_lease_proves_that()
     {
         if (!OperatingSystem.IsLinux())
             return; // Only Linux tells whether others have a file open.
@@ -37,7 +42,10 @@ public sealed class DeletedFileTests : IDisposable
         // The same descriptor, which outlives the call.
         DeletedFile.Free(new SafeFileHandle(_file.DangerousGetHandle(), ownsHandle: false));
 
-        Assert.InRange(RandomAccess.GetLength(_file), 1, Length / 2);
+        if (GrantsLeases())
+            Assert.InRange(RandomAccess.GetLength(_file), 1, Length / 2);
+        else
+            Assert.Equal(Length, RandomAccess.GetLength(_file));
     }
 
     [Fact]
@@ -66,5 +74,16 @@ public sealed class DeletedFileTests : IDisposable
         DeletedFile.Free(_file);
 
         Assert.Equal(Length, new FileInfo(link).Length);
+    }
+
+    // Some file systems grant none, and the setting fs.leases-enable turns them off. See fcntl(2).
+    private bool GrantsLeases()
+    {
+        FileControl control = Marshal.GetDelegateForFunctionPointer<FileControl>(
+            NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "fcntl"));
+        string path = Path.Combine(_folder.FullName, "leased");
+        using SafeFileHandle file = File.OpenHandle(path, FileMode.Create, FileAccess.ReadWrite);
+        File.Delete(path); // Now nobody can open it and break the lease, whose signal would end the process.
+        return control(file, SetLease, WriteLease) == 0;
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Coordination.Tree.Znodes;
 
 namespace Coordination.Tree.Snapshots;
@@ -14,7 +15,7 @@ internal sealed class ImageWalk
     private readonly TreeImage _image;
     private readonly int[] _firstChild;
     private readonly int[] _nextSibling;
-    private readonly Comparison<int> _lastNameFirst;
+    private readonly SiblingOrder _order;
 
     // The remaining siblings at each depth, with the next one last.
     private readonly Stack<Stack<int>> _waiting = [];
@@ -22,7 +23,7 @@ internal sealed class ImageWalk
     public ImageWalk(TreeImage image)
     {
         _image = image;
-        _lastNameFirst = (left, right) => Znode.CompareNames(this[right], this[left]);
+        _order = new SiblingOrder(image.Pages);
         _firstChild = new int[image.SlotCount];
         _nextSibling = new int[image.SlotCount];
         _firstChild.AsSpan().Fill(None);
@@ -66,19 +67,7 @@ internal sealed class ImageWalk
         for (int child = _firstChild[parent]; child != None; child = _nextSibling[child])
             children.Add(child);
         // The list begins with the highest slot. Sequential znodes, and those of a snapshot, are thus in order already.
-        if (!IsSorted(children))
-            children.Sort(_lastNameFirst);
+        _order.Sort(CollectionsMarshal.AsSpan(children));
         return new Stack<int>(children);
-    }
-
-    private bool IsSorted(List<int> slots)
-    {
-        for (int i = 1; i < slots.Count; i++)
-        {
-            if (_lastNameFirst(slots[i - 1], slots[i]) > 0)
-                return false;
-        }
-
-        return true;
     }
 }

@@ -11,7 +11,10 @@ namespace Coordination.Transports.Raft.Storage;
 internal static unsafe partial class DeletedFile
 {
     private const int StepBytes = 4 << 20;
-    private const int RestMs = 2;
+
+    // Memory is then freed about as fast as a busy replica fills its next files. A virtual machine may give unused
+    // memory back to its host. With rests of 2 ms, fetching it again took 9 % of the processor time under full load.
+    private const int RestMs = 30;
 
     // Of Linux. See fcntl(2) and statx(2).
     private const int SetSignal = 10;         // F_SETSIG

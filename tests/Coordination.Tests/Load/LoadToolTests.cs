@@ -88,6 +88,7 @@ public sealed class LoadToolTests
     [Theory]
     [InlineData("growth --columns 2 --seconds 0.01", "  a set that fires one ")]
     [InlineData("compare --only busy-set --rounds 1 --seconds 0.3 --warm-up 0.1 --first-warm-up 0.4", "busy-set: p99")]
+    [InlineData("compare --only snapshot --rounds 1 --seconds 0.3 --first-warm-up 0.1", "snapshot: bare server: ")]
     public async Task Costs_and_latencies_are_measured(string commandLine, string line)
     {
         TestScale.SkipIfQuick();

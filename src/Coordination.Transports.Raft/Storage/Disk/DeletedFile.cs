@@ -14,7 +14,9 @@ internal static unsafe partial class DeletedFile
 
     // Memory is then freed about as fast as a busy replica fills its next files. A virtual machine may give unused
     // memory back to its host. With rests of 2 ms, fetching it again took 9 % of the processor time under full load.
-    private const int RestMs = 30;
+    private const int LongRestMs = 30;
+    private const int ShortRestMs = 2;
+    private const long LeastAmpleBytes = 1 << 30;
 
     // Of Linux. See fcntl(2) and statx(2).
     private const int SetSignal = 10;         // F_SETSIG
@@ -31,16 +33,19 @@ internal static unsafe partial class DeletedFile
     /// <summary>
     /// Closes the file. It blocks for long. The deletion must be durable, or a shortened file could come back.
     /// </summary>
-    public static void Free(SafeFileHandle file)
+    /// <param name="file">The file.</param>
+    /// <param name="directory">A directory on the same disk.</param>
+    public static void Free(SafeFileHandle file, string directory)
     {
         try
         {
             if (!OperatingSystem.IsLinux() || HasName(file) || !TryLease(file))
                 return;
+            var disk = new DriveInfo(directory);
             for (long length = RandomAccess.GetLength(file) - StepBytes; length > 0; length -= StepBytes)
             {
                 RandomAccess.SetLength(file, length);
-                Never.Wait(RestMs);
+                Never.Wait(RestMs(length, disk.AvailableFreeSpace));
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException
@@ -53,6 +58,12 @@ internal static unsafe partial class DeletedFile
             file.Dispose();
         }
     }
+
+    /// <summary>
+    /// Returns the rest after a step. It is long only if the next files cannot fill the disk before the file is gone.
+    /// </summary>
+    public static int RestMs(long leftBytes, long freeBytes) =>
+        freeBytes >= LeastAmpleBytes + (4 * leftBytes) ? LongRestMs : ShortRestMs;
 
     // Somebody may have made a hard link.
     private static bool HasName(SafeFileHandle file)

@@ -70,7 +70,7 @@ internal sealed class DiskStorage(string root) : IStorage
 
             foreach (string directory in names.Select(name => Path.GetDirectoryName(name) ?? "").Distinct())
                 SyncDirectory(directory);
-            close = DeletedFile.Free;
+            close = file => DeletedFile.Free(file, _root);
         }
         catch (StorageException error) when (error.LacksHandles)
         {

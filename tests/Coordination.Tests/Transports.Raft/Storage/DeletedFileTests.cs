@@ -40,7 +40,7 @@ public sealed class DeletedFileTests : IDisposable
         File.Delete(_path);
 
         // The same descriptor, which outlives the call.
-        DeletedFile.Free(new SafeFileHandle(_file.DangerousGetHandle(), ownsHandle: false));
+        DeletedFile.Free(new SafeFileHandle(_file.DangerousGetHandle(), ownsHandle: false), _folder.FullName);
 
         if (GrantsLeases())
             Assert.InRange(RandomAccess.GetLength(_file), 1, Length / 2);
@@ -54,7 +54,7 @@ public sealed class DeletedFileTests : IDisposable
         using SafeFileHandle reader = File.OpenHandle(_path, share: FileShare.ReadWrite | FileShare.Delete);
         File.Delete(_path);
 
-        DeletedFile.Free(_file);
+        DeletedFile.Free(_file, _folder.FullName);
 
         Assert.True(_file.IsClosed);
         Assert.Equal(Length, RandomAccess.GetLength(reader));
@@ -71,10 +71,16 @@ public sealed class DeletedFileTests : IDisposable
         await linking.WaitForExitAsync(TestContext.Current.CancellationToken);
         File.Delete(_path);
 
-        DeletedFile.Free(_file);
+        DeletedFile.Free(_file, _folder.FullName);
 
         Assert.Equal(Length, new FileInfo(link).Length);
     }
+
+    [Theory]
+    [InlineData(12, 0, 2), InlineData(12, 500, 2), InlineData(12, 2_000, 30)]
+    [InlineData(4_000, 10_000, 2), InlineData(4_000, 20_000, 30)]
+    public void Room_comes_back_slowly_only_on_a_disk_that_has_plenty(long leftMiB, long freeMiB, int restMs) =>
+        Assert.Equal(restMs, DeletedFile.RestMs(leftMiB << 20, freeMiB << 20));
 
     // Some file systems grant none, and the setting fs.leases-enable turns them off. See fcntl(2).
     private bool GrantsLeases()

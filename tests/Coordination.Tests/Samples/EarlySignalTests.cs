@@ -85,6 +85,6 @@ public sealed class EarlySignalTests : IDisposable
             "env", inherited, "Server", "--client-port", "0", "--data", Path.Combine(_directory, "data"),
             "--backup", Path.Combine(_directory, "backup"), "--peer-secret-file", pipe);
         Task<FileStream> opened = Task.Run(() => File.Open(pipe, FileMode.Open, FileAccess.Write, FileShare.ReadWrite));
-        return (_server, await opened.WaitAsync(Cancelled));
+        return (_server, await opened.WaitAsync(Patience, Cancelled));
     }
 }

@@ -12,6 +12,7 @@ internal sealed class BareSegments
     private const int BytesPerSync = 1 << 20;
     private const int BytesPerWrite = 64 << 10;
     private const int BytesPerFreeing = 4 << 20;
+    private const int RestMs = 30;
 
     private readonly object _gate = new();
     private readonly byte[] _zeros = new byte[BytesPerWrite];
@@ -42,7 +43,7 @@ internal sealed class BareSegments
                 _used %= SegmentBytes; // What it could not keep up with must not burden the next measurement.
             }
 
-            using SafeFileHandle file = BareLog.CreateFile(folder);
+            SafeFileHandle file = BareLog.CreateFile(folder);
             for (int offset = 0; offset < SegmentBytes; offset += BytesPerWrite)
             {
                 RandomAccess.Write(file, _zeros, offset);
@@ -50,9 +51,20 @@ internal sealed class BareSegments
                     BareLog.Sync(file);
             }
 
-            // In steps, as a replica does it: the syncs of the log wait while the disk is told of freed blocks.
+            _ = FreeAsync(file);
+        }
+    }
+
+    // In steps, as a replica does it: the syncs of the log wait while the disk is told of freed blocks.
+    private static async Task FreeAsync(SafeFileHandle file)
+    {
+        using (file)
+        {
             for (int length = SegmentBytes - BytesPerFreeing; length > 0; length -= BytesPerFreeing)
+            {
                 RandomAccess.SetLength(file, length);
+                await Task.Delay(RestMs);
+            }
         }
     }
 }

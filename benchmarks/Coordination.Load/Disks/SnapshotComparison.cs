@@ -56,14 +56,14 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
         var board = new Scoreboard(name, During);
         Add(board, Bare, bare.Between, context.Report);
         Add(board, Small, small.Between, context.Report);
-        return Judge(context, board, large);
+        return Judge(context, board, small, large);
     }
 
-    private bool Judge(ComparisonContext context, Scoreboard board, SnapshotPhases large)
+    private bool Judge(ComparisonContext context, Scoreboard board, SnapshotPhases small, SnapshotPhases large)
     {
         double writing = large.During.Time / (large.During.Time + large.Between.Time);
         context.Report.Say($"{name}: a snapshot is being written {100 * writing:0} % of the time");
-        if (large.During.Time == TimeSpan.Zero)
+        if (large.During.Time == TimeSpan.Zero || small.Between.Time == TimeSpan.Zero)
         {
             context.Report.Say($"{name}: MISSED: the load was too short for a snapshot; raise --seconds");
             return false;
@@ -100,5 +100,5 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
             + $"{phase.Pauses.Count(pause => pause.TotalMilliseconds > mostPauseMs)} of more than {mostPauseMs} ms");
     }
 
-    private static double PauseMs(SnapshotPhases.Phase phase) => phase.Pauses.Max().TotalMilliseconds;
+    private static double PauseMs(SnapshotPhases.Phase phase) => phase.Pauses.DefaultIfEmpty().Max().TotalMilliseconds;
 }

@@ -11,7 +11,8 @@ internal sealed class SnapshotPhases : IDisposable
 {
     private const string Unfinished = "*.tmp";
 
-    private static readonly TimeSpan TimeToFreeFiles = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan TimeToFreeFiles = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan LongestSnapshot = TimeSpan.FromMinutes(2);
 
     private readonly Lock _looking = new();
     private readonly FileSystemWatcher? _watcher;
@@ -28,6 +29,7 @@ internal sealed class SnapshotPhases : IDisposable
         _watcher = new FileSystemWatcher(snapshots) { NotifyFilter = NotifyFilters.FileName };
         _watcher.Created += (_, _) => Look(snapshots);
         _watcher.Renamed += (_, _) => Look(snapshots);
+        _watcher.Deleted += (_, _) => Look(snapshots);
         _watcher.EnableRaisingEvents = true;
         Look(snapshots);
     }
@@ -40,8 +42,11 @@ internal sealed class SnapshotPhases : IDisposable
     public async Task EndTurnAsync()
     {
         _lastAnswer = 0;
+        long began = Stopwatch.GetTimestamp();
         for (bool wasWriting = true; wasWriting || _current == During;)
         {
+            if (Stopwatch.GetElapsedTime(began) > LongestSnapshot)
+                throw new TimeoutException("The server does not finish its snapshot.");
             wasWriting = _current == During;
             await Task.Delay(TimeToFreeFiles);
         }
@@ -76,8 +81,8 @@ internal sealed class SnapshotPhases : IDisposable
 
         public TimeSpan Time { get; private set; }
 
-        /// <summary>The times of more than a millisecond in which no connection got an answer, after a zero.</summary>
-        public List<TimeSpan> Pauses { get; } = [TimeSpan.Zero];
+        /// <summary>The times of more than a millisecond in which no connection got an answer.</summary>
+        public List<TimeSpan> Pauses { get; } = [];
 
         public double Throughput => Latency.Count / Time.TotalSeconds;
 

@@ -9,7 +9,8 @@ namespace Coordination.Ensemble.Connections;
 
 /// <summary>
 /// The unanswered requests of one <see cref="EnsembleConnection"/>, in their order (RAFT.md §6.3). A read waits only
-/// for earlier writes of its own session. Requests behind a barrier wait until the barrier is done.
+/// for earlier writes of its own session, and never sees a later one. Requests behind a barrier wait until the barrier
+/// is done.
 /// </summary>
 internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
 {
@@ -21,7 +22,8 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     private Queue<WaitingRequest>? _parked;
 
     private int _unanswered;
-    private long _loggedBytes;
+    private int _writesInLog;
+    private long _pendingBytes;
     private bool _isBarred;
     private PendingSyncs _syncs;
 
@@ -34,7 +36,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     public bool TakesNext => _parked is not { Count: > 0 } && CanTake;
 
     private bool CanTake => connection.Phase == ConnectionPhase.Open && !_isBarred
-        && _unanswered < State.Options.Limits.Outstanding && _loggedBytes < connection.MostWaitingBytes
+        && _unanswered < State.Options.Limits.Outstanding && _pendingBytes < connection.MostWaitingBytes
         && HasRoomForAnswers;
 
     // Nothing more is read for a client until it has taken most of what was read before.
@@ -71,7 +73,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
 
         _isBarred |= IsBarrier<T>();
         if (_pending is { Count: > 0 } && !RequestKind.IsWrite<T>())
-            _pending.Enqueue(new WaitingRequest<T>(header, request));
+            AddPending(new WaitingRequest<T>(header, request) { Bytes = LongAnswer.Expect(connection, request) });
         else
             AnswerInTurn(header, request);
     }
@@ -106,7 +108,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         if (RequestKind.IsWrite<T>() && _pending is { Count: > 0 } && !PlantedBugs.IsOn(PlantedBugs.RefusedOutOfTurn))
         {
             // Refused before it came to the log, and answered when the writes before it are.
-            Await(header.Xid, endsSession: false, bytes: 0).Decide(answer);
+            Decide(Await(header.Xid, endsSession: false, bytes: 0), answer);
             return;
         }
 
@@ -136,10 +138,22 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     /// </summary>
     public LoggedWrite Await(int xid, bool endsSession, long bytes)
     {
-        var write = new LoggedWrite(connection, xid, endsSession, bytes);
-        _loggedBytes += bytes;
-        (_pending ??= new()).Enqueue(write);
+        var write = new LoggedWrite(connection, xid, endsSession) { Bytes = bytes };
+        _writesInLog++;
+        AddPending(write);
         return write;
+    }
+
+    private void AddPending(PendingRequest request)
+    {
+        _pendingBytes += request.Bytes;
+        (_pending ??= new()).Enqueue(request);
+    }
+
+    private void Decide(LoggedWrite write, in Answer<Response> answer)
+    {
+        _writesInLog--;
+        write.Decide(answer);
     }
 
     /// <summary>
@@ -153,7 +167,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
             return; // Closed while it was on its way: the client was told that its outcome is unknown.
         if (_pending is null || !_pending.TryPeek(out PendingRequest? oldest) || (oldest != write && !oldest.IsReady))
             throw new InvalidOperationException("The log handed back a write that is not the oldest of its session.");
-        write.Decide(answer);
+        Decide(write, answer);
         AnswerPending();
     }
 
@@ -183,12 +197,14 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         AnswerPending();
     }
 
+    // A read cannot wait for room while a later write is in the log, because it would see that write.
     private void AnswerPending()
     {
-        while (HasRoomForAnswers && _pending is not null && _pending.TryPeek(out PendingRequest? next) && next.IsReady)
+        while ((HasRoomForAnswers || _writesInLog > 0)
+            && _pending is not null && _pending.TryPeek(out PendingRequest? next) && next.IsReady)
         {
             _pending.Dequeue();
-            _loggedBytes -= next.Bytes;
+            _pendingBytes -= next.Bytes;
             next.Answer(this);
         }
 
@@ -213,8 +229,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     {
         _pending?.Clear(); // Not set to null: a caller may be in the middle of it.
         _parked?.Clear();
-        _unanswered = 0;
-        _loggedBytes = 0;
+        (_unanswered, _writesInLog, _pendingBytes) = (0, 0, 0);
         _syncs = default;
     }
 

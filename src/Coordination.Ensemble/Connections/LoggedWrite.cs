@@ -7,8 +7,7 @@ namespace Coordination.Ensemble.Connections;
 /// A write on its way through a log that orders later. The log hands it back with this object. The client's xid stands
 /// here and not in the command, as commands of third-party clients have no xid.
 /// </summary>
-internal sealed class LoggedWrite(EnsembleConnection connection, int xid, bool endsSession, long bytes)
-    : PendingRequest
+internal sealed class LoggedWrite(EnsembleConnection connection, int xid, bool endsSession) : PendingRequest
 {
     private Answer<Response>? _answer;
 
@@ -16,8 +15,6 @@ internal sealed class LoggedWrite(EnsembleConnection connection, int xid, bool e
 
     /// <summary>Whether it closes the session.</summary>
     public bool EndsSession => endsSession;
-
-    public override long Bytes => bytes;
 
     public override bool IsReady => _answer is not null;
 

@@ -3,8 +3,8 @@ namespace Coordination.Ensemble.Connections;
 /// <summary>An unanswered request of a connection.</summary>
 internal abstract class PendingRequest
 {
-    /// <summary>The bytes that the log holds for it.</summary>
-    public virtual long Bytes => 0;
+    /// <summary>The bytes that the log holds for a write, or that the answer to a read will probably take.</summary>
+    public long Bytes { get; init; }
 
     /// <summary>Whether it may be answered once everything before it is.</summary>
     public virtual bool IsReady => true;

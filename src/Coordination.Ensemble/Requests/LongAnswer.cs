@@ -6,19 +6,33 @@ using Coordination.Requests;
 namespace Coordination.Ensemble.Requests;
 
 /// <summary>
-/// Replaces an answer that is too long to wait for its client. The error names the size and the limit.
+/// Measures answers before they are made, and replaces one that is too long to wait for its client. The error names the
+/// size and the limit.
 /// </summary>
 internal static class LongAnswer
 {
+    /// <summary>
+    /// The bytes to reserve for the answer to a read that is made later. Only lists and multi-reads need any: a get
+    /// shares large data with the tree. A list of a session's ephemeral znodes is rare, and takes all the room.
+    /// </summary>
+    public static long Expect<T>(EnsembleConnection connection, in T request)
+        where T : struct, IRequest
+    {
+        if (typeof(T) == typeof(GetChildrenRequest) || typeof(T) == typeof(MultiReadRequest))
+            return Measure(connection, request);
+        return typeof(T) == typeof(GetEphemeralsRequest) ? connection.MostWaitingBytes : 0;
+    }
+
     /// <summary>Refuses a request whose answer would be too long. The answer itself was not made.</summary>
-    public static CallFailure Refuse(EnsembleConnection connection, IRequest request) => Refuse(
-        connection.State.Tree.Measure(
-            connection.Caller, request is MultiReadRequest several ? several.Operations : [request]),
-        connection.MostWaitingBytes);
+    public static CallFailure Refuse(EnsembleConnection connection, IRequest request) =>
+        Refuse(Measure(connection, request), connection.MostWaitingBytes);
 
     public static CallFailure Refuse(long bytes, int most) => new(
         string.Create(
             CultureInfo.InvariantCulture,
             $"the answer is {bytes:N0} bytes long and at most {most:N0} may wait for this client"),
         WasSent: true);
+
+    private static long Measure(EnsembleConnection connection, IRequest request) => connection.State.Tree.Measure(
+        connection.Caller, request is MultiReadRequest several ? several.Operations ?? [] : [request]);
 }

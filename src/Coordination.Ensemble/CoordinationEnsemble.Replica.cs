@@ -51,6 +51,9 @@ public sealed partial class CoordinationEnsemble
     /// </summary>
     internal void Suspend() => Change(static state => state.Suspend());
 
+    /// <summary>Disconnects all clients. They may come back at once.</summary>
+    internal void Disconnect() => Change(static state => state.Connections.CloseAll(CloseReason.Disconnected));
+
     /// <summary>See <see cref="ServingState.ServesUntil"/>.</summary>
     internal void ServeUntil(long timestamp) => Volatile.Write(ref _state.ServesUntil, timestamp);
 

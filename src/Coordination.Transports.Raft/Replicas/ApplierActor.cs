@@ -52,11 +52,18 @@ internal sealed class ApplierActor(
 
     protected override bool MayBlock => Volatile.Read(ref _latestInstall) > Applied;
 
-    /// <summary>Continues from a snapshot on the disk. Only one thread may call this.</summary>
-    public void GoOnFrom(LogPosition snapshot)
+    /// <summary>
+    /// Disconnects all clients at once, and continues from a snapshot on the disk. Only one thread may call this.
+    /// </summary>
+    /// <returns>A number that no command of these clients exceeds.</returns>
+    public long GoOnFrom(LogPosition snapshot)
     {
+        ActorThread.HandOn(); // The ensemble may be busy.
+        ensemble.Disconnect();
+        long last = log.LastNumber;
         Volatile.Write(ref _latestInstall, snapshot.Index);
         Post(new ApplierMessage.Install(snapshot));
+        return last;
     }
 
     protected override void On(List<ApplierMessage> messages)
@@ -75,6 +82,9 @@ internal sealed class ApplierActor(
                     break;
                 case ApplierMessage.Abandoned abandoned:
                     Forget(abandoned.Numbers);
+                    break;
+                case ApplierMessage.Dropped dropped:
+                    log.Leave(1, dropped.Bytes);
                     break;
                 case ApplierMessage.Synced synced:
                     if (!TryEnd(synced))

@@ -20,6 +20,9 @@ internal abstract record ApplierMessage
     /// </summary>
     public sealed record Abandoned(HashSet<long> Numbers) : ApplierMessage;
 
+    /// <summary>A command that goes to no leader, and was never awaited.</summary>
+    public sealed record Dropped(int Bytes) : ApplierMessage;
+
     /// <summary>A sync. It is complete as soon as this index is applied.</summary>
     public sealed record Synced(object? Origin, long Index) : ApplierMessage;
 

@@ -51,6 +51,7 @@ internal sealed class CoreActor(
     private int _attempt;
     private int _part;
     private int _ticksSinceCommit;
+    private long _lastDropped;
     private long _lastChange; // Negative, because the numbers of clients are positive.
 
     /// <summary>
@@ -147,6 +148,12 @@ internal sealed class CoreActor(
 
     private void Add(in Proposed wanted)
     {
+        if (wanted.Number <= _lastDropped)
+        {
+            parts.Applier.Post(new ApplierMessage.Dropped(wanted.Payload.Length), canWait: true);
+            return;
+        }
+
         _awaited.Add(wanted);
         _openings.Add(wanted);
         _own.Add(new Proposal(wanted.Number, EntryKind.Command, wanted.Payload));
@@ -264,11 +271,7 @@ internal sealed class CoreActor(
                 parts.Applier.Post(new ApplierMessage.Led(changed.Role, changed.Term, changed.Leader));
                 break;
             case RaftOutput.InstallSnapshot install:
-                _openings.Clear();
-                _own.Clear(); // Some may be in the snapshot. Their clients are disconnected.
-                Begin(install.Position.Term);
-                exchanges.OnInstalled(install.Position.Index);
-                parts.Applier.GoOnFrom(install.Position);
+                Install(install.Position);
                 break;
             case RaftOutput.MembersChanged changed:
                 parts.Peers.Connect(changed.Members);
@@ -278,6 +281,19 @@ internal sealed class CoreActor(
                 parts.Sender.Post(new SnapshotSenderMessage(send.Peer, send.Term, null));
                 break;
         }
+    }
+
+    /// <summary>
+    /// Drops all commands of this replica's clients, because some may be in the snapshot. Those that are still on their
+    /// way to this actor go too: a client may lose its last writes, but none between two others.
+    /// </summary>
+    private void Install(LogPosition snapshot)
+    {
+        _openings.Clear();
+        _own.Clear();
+        Begin(snapshot.Term);
+        exchanges.OnInstalled(snapshot.Index);
+        _lastDropped = parts.Applier.GoOnFrom(snapshot);
     }
 
     /// <summary>

@@ -31,6 +31,9 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     /// <summary>The replica's number.</summary>
     public byte Replica => replica;
 
+    /// <summary>The number of the newest command or sync.</summary>
+    public long LastNumber => Volatile.Read(ref _number);
+
     /// <summary>Set before the ensemble serves clients.</summary>
     public CoreActor? Core { get; set; }
 

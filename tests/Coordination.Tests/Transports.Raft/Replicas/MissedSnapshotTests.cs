@@ -1,10 +1,14 @@
 using Coordination.Raft;
+using Coordination.Requests;
 using Coordination.Testing;
+using Coordination.Tests.Ensemble;
 using Coordination.Tests.Transports.Raft.Storage;
+using Coordination.Transports;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
+using ConnectionOrigin = Coordination.Ensemble.ConnectionOrigin;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -157,6 +161,51 @@ public sealed class MissedSnapshotTests
 
         Assert.Null(late.Ensemble.Failure);
         Assert.Equal(world.Replicas[1].Ensemble.Digest, late.Ensemble.Digest);
+        await world.StopAllAsync();
+    });
+
+    /// <summary>A client of ZooKeeper may lose its last writes with its connection, but none between others.</summary>
+    [Fact]
+    public Task One_that_is_loaded_late_leaves_no_gap_in_the_writes_of_a_connection() =>
+        Simulation.SweepAsync(10, async simulation =>
+    {
+        bool isSlow = false;
+        var gate = new Gate(WorkScheduler.For(simulation.TimeProvider), holds: _ => isSlow);
+        var world = new MemberWorld(simulation) { Tick = TimeSpan.FromMilliseconds(200) };
+        await world.StartThreeAsync();
+        await world.StopAsync(3);
+        await WriteAsync(simulation, world.Replicas[1], 1);
+        world.AppliesOn = gate;
+        RunningReplica slow = world.Start(3, 1, 2, 3);
+        await world.PassAsync(5_000);
+        using ITransportConnection connection =
+            slow.Ensemble.Accept(new RecordingSink(), new ConnectionOrigin { RemembersAnswers = false });
+        connection.Connect(new ConnectRequest(SessionId.None, default, 30_000, Zxid.None, AcceptsReadOnly: false));
+        await world.PassAsync(1_000);
+
+        // The next leader has a snapshot in the place of the entries that the slow one lacks.
+        byte leader = world.Leader;
+        world.Network.Cut(leader, 3);
+        await WriteAsync(simulation, world.Replicas[leader], 60);
+        world.Network.Cut(3, leader);
+        isSlow = true;
+        await world.StopAsync(leader);
+        for (int xid = 1; xid <= 900; xid++)
+        {
+            connection.Send(new(xid, 0), new CreateRequest($"/w{xid:D3}", default, Acl.Open, CreateMode.Persistent));
+            await world.PassAsync(3);
+        }
+
+        gate.Open();
+        await world.PassAsync(5_000);
+
+        Assert.Contains(world.LogOf(3).Lines, line => line.Id == EventIds.SnapshotReceived);
+        await using (CoordinationClient reader = await world.ConnectAsync("reader", 3))
+        {
+            string[] done = [.. (await reader.GetChildrenAsync("/")).Names.Where(name => name[0] == 'w').Order()];
+            Assert.Equal(Enumerable.Range(1, done.Length).Select(xid => $"w{xid:D3}"), done);
+        }
+
         await world.StopAllAsync();
     });
 

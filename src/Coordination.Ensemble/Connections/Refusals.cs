@@ -13,15 +13,18 @@ internal sealed class Refusals(TimeProvider time)
     private const int MostAddresses = 100;
 
     private readonly RareLine _line = new(time, RareLine.Usual);
-    private readonly Dictionary<(bool IsSession, UInt128? Address), (int Most, long Count)> _refused = [];
+    private readonly Dictionary<(string What, UInt128? Address), (int Most, long Count)> _refused = [];
 
     /// <summary>Counts a client that was refused at the limit of sessions.</summary>
-    public void AddSession(int most) => Add((IsSession: true, null), most);
+    public void AddSession(int most) => Add(("sessions", null), most);
+
+    /// <summary>Counts a returning client that was disconnected at the limit of watches.</summary>
+    public void AddWatcher(int most) => Add(("watches", null), most);
 
     /// <summary>
     /// Counts a refused connection: at the limit of its address, or at that of all if the address is null.
     /// </summary>
-    public void AddConnection(UInt128? address, int most) => Add((IsSession: false, address), most);
+    public void AddConnection(UInt128? address, int most) => Add(("connections", address), most);
 
     /// <summary>
     /// Takes the refusals that are to be logged now: what there is too much of, the limit, and how many clients were
@@ -31,19 +34,12 @@ internal sealed class Refusals(TimeProvider time)
     {
         if (_refused.Count == 0 || !_line.IsDue(out _))
             return;
-        foreach (((bool isSession, UInt128? address), (int most, long count)) in _refused)
-            into.Add((Describe(isSession, address), most, count));
+        foreach (((string what, UInt128? address), (int most, long count)) in _refused)
+            into.Add((address is { } from ? $"{what} from {AddressText.Of(from)}" : what, most, count));
         _refused.Clear();
     }
 
-    private static string Describe(bool isSession, UInt128? address)
-    {
-        if (isSession)
-            return "sessions";
-        return address is { } from ? $"connections from {AddressText.Of(from)}" : "connections";
-    }
-
-    private void Add((bool IsSession, UInt128? Address) what, int most)
+    private void Add((string What, UInt128? Address) what, int most)
     {
         if (_refused.Count >= MostAddresses && !_refused.ContainsKey(what))
             what.Address = null;

@@ -34,25 +34,17 @@ internal sealed class MissedChanges
         _state = connection.State;
         _caller = connection.Caller;
         _read = seen;
-        if (request.DataWatches.Count + request.ChildWatches.Count > 0)
-            _watchedOnce = [.. request.DataWatches, .. request.ChildWatches];
-        if (request.PersistentWatches.Count + request.PersistentRecursiveWatches.Count == 0)
-            return;
-
-        // Third-party clients count only answers as seen: a replay would repeat events that they have received.
-        if (!connection.RemembersAnswers || seen < _state.Changes.CompleteAbove)
+        if (request.PersistentWatches.Count + request.PersistentRecursiveWatches.Count > 0)
         {
-            IsComplete = false;
-            return;
+            // Third-party clients count only answers as seen: a replay would repeat events that they have received.
+            IsComplete = connection.RemembersAnswers && seen >= _state.Changes.CompleteAbove;
+            _replayed = IsComplete ? TableOf(request) : null;
         }
 
-        // A table with the watches of this client alone fires what the real one would have fired.
-        _replayed = new WatchTable<ReplayWatcher>();
-        var watcher = new ReplayWatcher();
-        foreach (ZPath path in request.PersistentWatches)
-            _replayed.Arm(watcher, path, WatchKinds.Persistent);
-        foreach (ZPath path in request.PersistentRecursiveWatches)
-            _replayed.Arm(watcher, path, WatchKinds.Recursive);
+        // One-shot watches need the log only for the zxids of deletions. A znode may also go during a replay.
+        IEnumerable<ZPath> once = request.DataWatches.Concat(request.ChildWatches);
+        if (once.Any(path => _replayed is not null || IsGone(path)))
+            _watchedOnce = [.. once];
     }
 
     /// <summary>Whether the log has every change that the persistent watches have missed.</summary>
@@ -118,6 +110,21 @@ internal sealed class MissedChanges
 
         _slice.Clear();
     }
+
+    // A table with the watches of this client alone fires what the real one would have fired.
+    private static WatchTable<ReplayWatcher> TableOf(in SetWatchesRequest request)
+    {
+        var table = new WatchTable<ReplayWatcher>();
+        var watcher = new ReplayWatcher();
+        foreach (ZPath path in request.PersistentWatches)
+            table.Arm(watcher, path, WatchKinds.Persistent);
+        foreach (ZPath path in request.PersistentRecursiveWatches)
+            table.Arm(watcher, path, WatchKinds.Recursive);
+        return table;
+    }
+
+    private bool IsGone(ZPath path) => ErrorCode.NoNode
+        == _state.Tree.Read<ExistsRequest, ExistsResponse>(SessionId.None, _caller, new ExistsRequest(path), out _);
 
     /// <summary>
     /// Continues at the beginning of the log. The second time it gives up the deletions too: changes arrive faster than

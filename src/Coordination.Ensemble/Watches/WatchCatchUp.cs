@@ -50,9 +50,14 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
         return code;
     }
 
-    /// <summary>Begins the replay for a client that has missed much; false if it can be done at once.</summary>
+    /// <summary>
+    /// Begins the replay for a client that has missed much, or sends the client away. False if the request can be
+    /// answered at once.
+    /// </summary>
     public static bool TryPost(EnsembleConnection connection, in SetWatchesRequest request, int xid)
     {
+        if (TrySendAway(connection, request))
+            return true;
         ServingState state = connection.State;
         if (MissedChanges.IsShortSince(state, SeenBy(state, request)) || Check(state, request) != ErrorCode.Ok)
             return false;
@@ -94,10 +99,24 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
         return WatchPlaces.MayArmAgain(state, WatchPlaces.CountOf(request)) ? ErrorCode.Ok : ErrorCode.ThrottledOp;
     }
 
+    /// <summary>
+    /// Disconnects a third-party client if there is no room for its watches, so that it tries another server. Such
+    /// clients ignore the error of this request, and would wait for events that never come.
+    /// </summary>
+    private static bool TrySendAway(EnsembleConnection connection, in SetWatchesRequest request)
+    {
+        ServingState state = connection.State;
+        if (connection.RemembersAnswers || WatchPlaces.MayArmAgain(state, WatchPlaces.CountOf(request)))
+            return false;
+        state.Refusals.AddWatcher(state.Options.Limits.Watches);
+        connection.Close(CloseReason.Disconnected);
+        return true;
+    }
+
     /// <summary>Ends it. Returns the next one that may run; null for none.</summary>
     private WatchCatchUp? End()
     {
-        if (IsAwaited)
+        if (IsAwaited && !TrySendAway(_connection, _request))
             Answer();
         return _state.CatchUps.TakeNext();
     }

@@ -66,7 +66,6 @@ internal sealed class ImageWalk
         var children = new List<int>();
         for (int child = _firstChild[parent]; child != None; child = _nextSibling[child])
             children.Add(child);
-        // The list begins with the highest slot. Sequential znodes, and those of a snapshot, are thus in order already.
         _order.Sort(CollectionsMarshal.AsSpan(children));
         return new Stack<int>(children);
     }

@@ -22,6 +22,7 @@ internal sealed class SiblingOrder(Znode[][] pages) : IComparer<int>
 
     public void Sort(Span<int> slots)
     {
+        // Sequential znodes, and those of a snapshot, come in order already.
         if (IsSorted(slots))
             return;
         if (HaveAsciiNames(slots))
@@ -40,7 +41,7 @@ internal sealed class SiblingOrder(Znode[][] pages) : IComparer<int>
         return ~BinaryPrimitives.ReadUInt64BigEndian(key);
     }
 
-    /// <summary>Sorts siblings whose names are equal before the offset.</summary>
+    /// <summary>Sorts siblings whose names begin with the same bytes, up to the offset.</summary>
     private void SortFrom(int offset, Span<int> slots, Span<ulong> keys)
     {
         if (slots.Length < LeastKeyed || offset == MostKeyedBytes)

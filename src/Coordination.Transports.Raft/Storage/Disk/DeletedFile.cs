@@ -12,8 +12,8 @@ internal static unsafe partial class DeletedFile
 {
     private const int StepBytes = 4 << 20;
 
-    // Memory is then freed about as fast as a busy replica fills its next files. A virtual machine may give unused
-    // memory back to its host. With rests of 2 ms, fetching it again took 9 % of the processor time under full load.
+    // Memory is then freed about as fast as a busy replica fills its next files. With rests of 2 ms, fresh
+    // pages took 9 % of the processor time on a virtual machine, probably because its host takes unused memory back.
     private const int LongRestMs = 30;
     private const int ShortRestMs = 2;
     private const long LeastAmpleBytes = 1 << 30;

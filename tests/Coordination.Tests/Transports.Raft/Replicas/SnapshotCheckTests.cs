@@ -33,7 +33,7 @@ public sealed class SnapshotCheckTests
     });
 
     [Fact]
-    public Task One_whose_end_mark_spans_two_chunks_is_whole() => Simulation.RunAsync(1, async simulation =>
+    public Task One_whose_end_mark_spans_two_chunks_needs_both() => Simulation.RunAsync(1, async simulation =>
     {
         (ReplicaUnderTest world, string name) = await WriteSnapshotsAsync(simulation, dataBytes: 1);
         byte[] whole = [.. world.Disk.Files[name].Bytes];
@@ -42,8 +42,11 @@ public sealed class SnapshotCheckTests
 
         for (int last = 1; last <= sizeof(ulong); last++)
         {
-            Replace(world.Disk, name, [.. whole[..start], .. ChunkOf(payload[..^last]), .. ChunkOf(payload[^last..])]);
+            byte[] first = [.. whole[..start], .. ChunkOf(payload[..^last])];
+            Replace(world.Disk, name, first);
+            Assert.Throws<StorageException>(() => SnapshotCheck.RequireOlderWhole(new SnapshotFiles(world.Disk)));
 
+            Replace(world.Disk, name, [.. first, .. ChunkOf(payload[^last..])]);
             SnapshotCheck.RequireOlderWhole(new SnapshotFiles(world.Disk));
         }
     });

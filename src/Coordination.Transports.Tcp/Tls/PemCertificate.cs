@@ -9,6 +9,7 @@ namespace Coordination.Transports.Tcp.Tls;
 /// <summary>
 /// A certificate and its key in PEM files. They are read again when they have changed, so a renewal needs no restart.
 /// While the files cannot be read or do not fit each other, as during a renewal, the last good certificate is used.
+/// Symbolic links are followed, such as those of a Kubernetes Secret. If a file is a pipe, neither is read again.
 /// </summary>
 public sealed partial class PemCertificate
 {
@@ -16,6 +17,7 @@ public sealed partial class PemCertificate
     private readonly string _certificateFile;
     private readonly string _keyFile;
     private readonly ILogger _logger;
+    private readonly bool _hasPipe;
     private X509Certificate2 _current;
     private (DateTime Certificate, DateTime Key) _readAt;
     private (DateTime Certificate, DateTime Key)? _failedAt;
@@ -48,8 +50,11 @@ public sealed partial class PemCertificate
         _logger = new SteadyLogger(logger);
         _certificateFile = certificateFile;
         _keyFile = keyFile;
-        _readAt = WrittenAt();
-        _current = Read();
+        using FileStream certificate = Open(certificateFile);
+        using FileStream? key = OpenKey();
+        _hasPipe = !certificate.CanSeek || key is { CanSeek: false };
+        _readAt = _hasPipe ? default : WrittenAt(certificate, key);
+        _current = Read(certificate, key);
     }
 
     /// <summary>The current certificate.</summary>
@@ -59,7 +64,8 @@ public sealed partial class PemCertificate
         {
             lock (_gate)
             {
-                Renew();
+                if (!_hasPipe) // To open a pipe again would wait for another writer.
+                    Renew();
                 return _current;
             }
         }
@@ -74,18 +80,28 @@ public sealed partial class PemCertificate
         return authorities;
     }
 
-    private (DateTime Certificate, DateTime Key) WrittenAt() =>
-        (File.GetLastWriteTimeUtc(_certificateFile), File.GetLastWriteTimeUtc(_keyFile));
+    private static FileStream Open(string file) =>
+        new(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+
+    // Null if the certificate's file has the key too.
+    private FileStream? OpenKey() => _keyFile == _certificateFile ? null : Open(_keyFile);
+
+    // The times of the open files. By its path, a symbolic link has a time of its own, which a renewal may not change.
+    private static (DateTime Certificate, DateTime Key) WrittenAt(FileStream certificate, FileStream? key) => (
+        File.GetLastWriteTimeUtc(certificate.SafeFileHandle),
+        File.GetLastWriteTimeUtc((key ?? certificate).SafeFileHandle));
 
     private void Renew()
     {
         (DateTime, DateTime) writtenAt = default;
         try
         {
-            writtenAt = WrittenAt();
+            using FileStream certificate = Open(_certificateFile);
+            using FileStream? key = OpenKey();
+            writtenAt = WrittenAt(certificate, key);
             if (writtenAt == _readAt)
                 return;
-            (_current, _readAt) = (Read(), writtenAt);
+            (_current, _readAt) = (Read(certificate, key), writtenAt);
             Log.Renewed(_logger, _certificateFile, _current.NotAfter);
         }
         catch (Exception error) when (error is IOException or CryptographicException or UnauthorizedAccessException)
@@ -98,11 +114,20 @@ public sealed partial class PemCertificate
     }
 
     // Through PKCS #12, because TLS on some systems takes no key that is only in memory.
-    private X509Certificate2 Read()
+    private static X509Certificate2 Read(FileStream certificate, FileStream? key)
     {
-        using var pem = X509Certificate2.CreateFromPemFile(_certificateFile, _keyFile);
+        string text = TextOf(certificate);
+        using var pem = X509Certificate2.CreateFromPem(text, key is null ? text : TextOf(key));
         X509Certificate2 own = X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pkcs12), password: null);
-        CertificateChains.Add(own, [.. ReadAuthorities(_certificateFile).Skip(1)]); // The first is the certificate.
+        var all = new X509Certificate2Collection();
+        all.ImportFromPem(text);
+        CertificateChains.Add(own, [.. all.Skip(1)]); // The first is the certificate.
         return own;
+    }
+
+    private static string TextOf(FileStream file)
+    {
+        using var reader = new StreamReader(file, leaveOpen: true);
+        return reader.ReadToEnd();
     }
 }

@@ -1,0 +1,70 @@
+using System.Diagnostics;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Coordination.Tests.Ensemble;
+using Coordination.Transports.Tcp.Tls;
+
+namespace Coordination.Tests.Transports.Tcp.Tls;
+
+public sealed class PemCertificateTests : IDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("coordination-pem-").FullName;
+    private readonly TestAuthority _authority = new();
+    private readonly RecordingLogger _log = new();
+
+    public void Dispose()
+    {
+        _authority.Dispose();
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    /// <summary>The links to the files stay as they are. Only the link to their directory is replaced.</summary>
+    [Fact]
+    public void A_certificate_that_is_renewed_in_a_Kubernetes_Secret_takes_effect()
+    {
+        if (OperatingSystem.IsWindows())
+            return;
+        Issue("old", year: 2020);
+        Issue("new", year: 2021);
+        Directory.CreateSymbolicLink(At("..data"), "old");
+        File.CreateSymbolicLink(At("tls.crt"), "..data/tls.crt");
+        File.CreateSymbolicLink(At("tls.key"), "..data/tls.key");
+        var pem = new PemCertificate(At("tls.crt"), At("tls.key"));
+
+        Directory.Delete(At("..data"));
+        Directory.CreateSymbolicLink(At("..data"), "new");
+
+        Assert.Equal("CN=new", pem.Current.Subject);
+    }
+
+    [Fact]
+    public async Task A_key_from_a_named_pipe_is_read_once()
+    {
+        if (OperatingSystem.IsWindows())
+            return;
+        Issue("old", year: 2020);
+        using (Process making = Process.Start("mkfifo", [At("pipe")]))
+            await making.WaitForExitAsync();
+        using Process writer = Process.Start("cp", [At("old/tls.key"), At("pipe")]);
+        var pem = new PemCertificate(At("old/tls.crt"), At("pipe"), _log);
+        await writer.WaitForExitAsync();
+
+        File.Delete(At("pipe")); // Another attempt to read it is then a warning, and does not hang.
+
+        Assert.Equal("CN=old", pem.Current.Subject);
+        Assert.Empty(_log.Lines);
+    }
+
+    private string At(string name) => Path.Combine(_folder, name);
+
+    private void Issue(string name, int year)
+    {
+        using X509Certificate2 certificate = _authority.Issue($"CN={name}");
+        using ECDsa key = certificate.GetECDsaPrivateKey()!; // Not null: it was issued with one.
+        Directory.CreateDirectory(At(name));
+        File.WriteAllText(At($"{name}/tls.crt"), certificate.ExportCertificatePem());
+        File.WriteAllText(At($"{name}/tls.key"), key.ExportPkcs8PrivateKeyPem());
+        foreach (string file in Directory.GetFiles(At(name)))
+            File.SetLastWriteTimeUtc(file, new DateTime(year, 1, 1));
+    }
+}

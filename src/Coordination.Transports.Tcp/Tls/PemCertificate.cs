@@ -117,12 +117,25 @@ public sealed partial class PemCertificate
     private static X509Certificate2 Read(FileStream certificate, FileStream? key)
     {
         string text = TextOf(certificate);
-        using var pem = X509Certificate2.CreateFromPem(text, key is null ? text : TextOf(key));
+        using X509Certificate2 pem = Combine(text, key is null ? text : TextOf(key));
         X509Certificate2 own = X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pkcs12), password: null);
         var all = new X509Certificate2Collection();
         all.ImportFromPem(text);
         CertificateChains.Add(own, [.. all.Skip(1)]); // The first is the certificate.
         return own;
+    }
+
+    private static X509Certificate2 Combine(string certificate, string key)
+    {
+        try
+        {
+            return X509Certificate2.CreateFromPem(certificate, key);
+        }
+        catch (ArgumentException unfit)
+        {
+            // .NET reports some keys that do not fit in this way, such as an EC key in PKCS #8.
+            throw new CryptographicException("The key does not fit the certificate.", unfit);
+        }
     }
 
     private static string TextOf(FileStream file)

@@ -55,6 +55,20 @@ public sealed class PemCertificateTests : IDisposable
         Assert.Empty(_log.Lines);
     }
 
+    [Fact]
+    public void A_renewed_certificate_that_does_not_fit_the_key_is_a_warning()
+    {
+        Issue("old", year: 2020);
+        Issue("new", year: 2021);
+        var pem = new PemCertificate(At("old/tls.crt"), At("old/tls.key"), _log);
+
+        File.Move(At("new/tls.crt"), At("old/tls.crt"), overwrite: true);
+
+        Assert.Equal("CN=old", pem.Current.Subject);
+        Assert.Equal(4120, Assert.Single(_log.Lines).Id);
+        Assert.Throws<CryptographicException>(() => new PemCertificate(At("old/tls.crt"), At("old/tls.key")));
+    }
+
     private string At(string name) => Path.Combine(_folder, name);
 
     private void Issue(string name, int year)

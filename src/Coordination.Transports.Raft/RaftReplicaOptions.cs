@@ -133,7 +133,7 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// Returns the address of a member by its number, as <c>host:port</c>; null if it does not know it. It is called
     /// before each connection to the member, and the addresses of <see cref="Peers"/> are tried after it. It may block
     /// for a moment. Host names need no such function, as they are resolved again for each connection. Certificates
-    /// must have the host names of <see cref="Peers"/>. Default: null.
+    /// must have the host names of <see cref="Peers"/>, unless the member has dialled this replica. Default: null.
     /// </summary>
     public Func<byte, string?>? FindAddress { get; set; }
 

@@ -39,19 +39,22 @@ internal sealed class PeerLink(
     private Stream? _stream;
     private long _waiting;
     private long _refusedAt;
-    private volatile string? _seenAt;
+    private volatile Sighting? _seen;
     private string _address = addresses[0];
     private int _turn;
     private int _losses;
     private string? _found;
     private long _usedAt;
 
-    /// <summary>The address from which the other replica has dialled. It is tried as well.</summary>
-    public string? SeenAt
+    /// <summary>How the other replica has dialled. That address is tried as well.</summary>
+    public Sighting? Seen
     {
-        get => _seenAt;
-        set => _seenAt = value;
+        get => _seen;
+        set => _seen = value;
     }
+
+    /// <summary>Whether the link's addresses were configured. If not, they are from <see cref="Seen"/>.</summary>
+    public bool IsConfigured { get; init; } = true;
 
     /// <summary>Queues a message. If too much is waiting, the message is dropped: any message may be lost.</summary>
     public void Send(PeerMessage message)
@@ -118,7 +121,10 @@ internal sealed class PeerLink(
         Connect(socket, PeerAddress.Resolve(_address, _losses / known.Length, _lookups.Find), links.Patience);
         socket.SendTimeout = socket.ReceiveTimeout = (int)links.Patience.TotalMilliseconds;
         PeerHello self = links.Self();
-        _stream = links.Security.Dial(socket, self, peer, addresses.Contains(_address) ? _address : addresses[0]);
+        // The host name is unknown at any other address. The certificate with which the replica has dialled counts too.
+        _stream = IsConfigured && addresses.Contains(_address)
+            ? links.Security.Dial(socket, self, peer, _address)
+            : links.Security.Dial(socket, self, peer, addresses[0], _seen?.Certificate);
         socket.Blocking = false; // The link only writes from here on, and must not block other actors.
         _refusedAt = 0;
         _turn = turn; // The address works, so the next connection tries it first.
@@ -136,7 +142,7 @@ internal sealed class PeerLink(
         if (found != _found)
             _turn = 0;
         _found = found;
-        string[] known = [.. addresses, _seenAt ?? addresses[0]];
+        string[] known = [.. addresses, _seen?.Address ?? addresses[0]];
         return found is null ? known : [found, .. known];
     }
 

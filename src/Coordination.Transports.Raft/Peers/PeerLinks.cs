@@ -9,14 +9,16 @@ namespace Coordination.Transports.Raft.Peers;
 /// <summary>The common parts of a replica's connections.</summary>
 /// <param name="Self">Returns the hello of this replica.</param>
 /// <param name="Receiver">Gets the received messages.</param>
-/// <param name="Dialled">Called with the identity of a replica that has dialled, and its address.</param>
+/// <param name="Dialled">
+/// Called with the identity of a replica that has dialled, its address, and its certificate if it has one.
+/// </param>
 /// <param name="Security">Authenticates the connections.</param>
 /// <param name="Time">The clock.</param>
 /// <param name="Logger">The logger for lost and refused connections.</param>
 internal sealed record PeerLinks(
     Func<PeerHello> Self,
     IPeerReceiver Receiver,
-    Action<ReplicaIdentity, IPEndPoint> Dialled,
+    Action<ReplicaIdentity, IPEndPoint, byte[]?> Dialled,
     PeerSecurity Security,
     TimeProvider Time,
     ILogger Logger)

@@ -104,7 +104,7 @@ internal sealed class PeerListener : IDisposable
             socket.ReceiveTimeout = socket.SendTimeout = (int)_links.Patience.TotalMilliseconds;
             stream = _links.Security.Accept(socket, _links.Self(), out PeerHello hello);
             socket.ReceiveTimeout = 0;
-            Admit(socket, hello);
+            Admit(socket, hello, PeerSecurity.CertificateOf(stream));
             peer = hello.Replica;
             dialler = $"replica {peer.ReplicaId} at {dialler}";
             input = new PeerInput(new PeerReader(stream), message => Hand(socket, peer, message), Close, _scheduler);
@@ -134,12 +134,12 @@ internal sealed class PeerListener : IDisposable
     }
 
     /// <summary>Makes a connection the one that counts for its replica.</summary>
-    private void Admit(Socket socket, PeerHello hello)
+    private void Admit(Socket socket, PeerHello hello, byte[]? certificate)
     {
         var remote = (IPEndPoint)socket.RemoteEndPoint!; // Not null: it is connected.
         // The socket shows IPv4 addresses in their IPv6 form, which the options do not use.
         IPAddress address = remote.Address.IsIPv4MappedToIPv6 ? remote.Address.MapToIPv4() : remote.Address;
-        _links.Dialled(hello.Replica, new IPEndPoint(address, hello.Port));
+        _links.Dialled(hello.Replica, new IPEndPoint(address, hello.Port), certificate);
         lock (_gate)
         {
             if (_current.Remove(hello.Replica.Incarnation, out Socket? earlier))

@@ -1,5 +1,6 @@
 using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Authentication;
 using Coordination.Transports.Tcp.Tls;
 
 namespace Coordination.Transports.Raft.Peers;
@@ -20,14 +21,17 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
     /// <param name="self">The hello of this replica.</param>
     /// <param name="peer">The number of the other replica.</param>
     /// <param name="address">The address of the other replica. The certificate must name its host.</param>
+    /// <param name="seenWith">
+    /// The certificate with which the other replica has dialled; null for none. This one need not name the host.
+    /// </param>
     /// <exception cref="IOException">
     /// The other side is not the expected replica, or one side could not authenticate itself.
     /// </exception>
-    public Stream Dial(Socket socket, PeerHello self, byte peer, string address)
+    public Stream Dial(Socket socket, PeerHello self, byte peer, string address, byte[]? seenWith = null)
     {
         Stream stream = new PeerStream(socket);
         if (tls is not null)
-            stream = Secure(stream, secured => secured.AuthenticateAsClient(OptionsFor(tls, address)));
+            stream = Secure(stream, secured => secured.AuthenticateAsClient(OptionsFor(tls, address, seenWith)));
         try
         {
             PeerHandshake.Dial(stream, self, peer, secret);
@@ -59,6 +63,9 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
         }
     }
 
+    /// <summary>The other side's certificate on a stream from <see cref="Accept"/>; null without TLS.</summary>
+    public static byte[]? CertificateOf(Stream stream) => (stream as SslStream)?.RemoteCertificate?.GetRawCertData();
+
     // The TLS handshake may succeed on this side before the other side has checked the certificate. If the other side
     // rejects it, it only closes the connection.
     private IOException Refused(EndOfStreamException closed)
@@ -67,14 +74,28 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
         return new IOException($"the other replica closed the connection, perhaps {reason}; see its log", closed);
     }
 
-    private static SslClientAuthenticationOptions OptionsFor(PeerTlsOptions tls, string address) => TlsHandshake.For(
-        new TlsClientOptions
+    private static SslClientAuthenticationOptions OptionsFor(PeerTlsOptions tls, string address, byte[]? seenWith)
+    {
+        SslClientAuthenticationOptions options = TlsHandshake.For(
+            new TlsClientOptions
+            {
+                TargetHost = tls.TargetHost,
+                Certificate = tls.Certificate,
+                Authorities = tls.Authorities,
+            },
+            PeerAddress.HostOf(address));
+        if (seenWith is null || tls.TargetHost is not null) // A common name is right at every address.
+            return options;
+        options.RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
         {
-            TargetHost = tls.TargetHost,
-            Certificate = tls.Certificate,
-            Authorities = tls.Authorities,
-        },
-        PeerAddress.HostOf(address));
+            if (certificate is not null && certificate.GetRawCertData().AsSpan().SequenceEqual(seenWith))
+                errors &= ~SslPolicyErrors.RemoteCertificateNameMismatch;
+            if (errors != SslPolicyErrors.None) // The result false would not name the fault.
+                throw new AuthenticationException($"The remote certificate is invalid: {errors}");
+            return true;
+        };
+        return options;
+    }
 
     private static SslServerAuthenticationOptions OptionsFor(PeerTlsOptions tls)
     {

@@ -119,7 +119,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
                     continue;
                 Drop(routes, peer.Id);
                 PeerLink link = NewLink(peer.Id, [peer.Address]);
-                link.SeenAt = route?.Link.SeenAt; // The found address may be out of date.
+                link.Seen = route?.Link.Seen; // The found address may be out of date.
                 routes.Add(peer.Id, new Route(default, link));
             }
 
@@ -179,32 +179,33 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         return all;
     }
 
-    private void OnDialled(ReplicaIdentity from, IPEndPoint endPoint)
+    private void OnDialled(ReplicaIdentity from, IPEndPoint endPoint, byte[]? certificate)
     {
         string? address = options.FixedPeers
             ? options.Peers.FirstOrDefault(seed => seed.Id == from.ReplicaId)?.Address
             : endPoint.ToString();
         if (address is null)
             return;
+        var seen = new Sighting(address, certificate);
         lock (_gate)
         {
             if (!_routes.TryGetValue(from.ReplicaId, out Route? route))
             {
-                route = new Route(default, NewLink(from.ReplicaId, [address]));
+                route = new Route(default, NewLink(from.ReplicaId, seen));
                 _routes = new Dictionary<byte, Route>(_routes) { [from.ReplicaId] = route };
             }
 
-            route.Link.SeenAt = address;
+            route.Link.Seen = seen;
             if (!route.LeadsTo(from))
-                Meet(from, address);
+                Meet(from, seen);
         }
     }
 
-    private void Meet(ReplicaIdentity stranger, string address)
+    private void Meet(ReplicaIdentity stranger, Sighting seen)
     {
         if (_strangers.Remove(stranger.ReplicaId, out var earlier))
             End(earlier.Link);
-        _strangers.Add(stranger.ReplicaId, (stranger.Incarnation, NewLink(stranger.ReplicaId, [address])));
+        _strangers.Add(stranger.ReplicaId, (stranger.Incarnation, NewLink(stranger.ReplicaId, seen)));
     }
 
     // The address in the options may be newer than the cluster's, for example after all members have moved. It is older
@@ -219,9 +220,15 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         return [.. all.Where(address => address.Length > 0).Distinct(StringComparer.Ordinal)];
     }
 
-    private PeerLink NewLink(byte id, string[] addresses)
+    private PeerLink NewLink(byte id, Sighting seen) => NewLink(id, [seen.Address], seen);
+
+    private PeerLink NewLink(byte id, string[] addresses, Sighting? seen = null)
     {
-        var link = new PeerLink(id, addresses, _links!, _scheduler, Tell); // Not null after the start.
+        var link = new PeerLink(id, addresses, _links!, _scheduler, Tell) // Not null after the start.
+        {
+            Seen = seen,
+            IsConfigured = seen is null || options.FixedPeers,
+        };
         _all.Add(link);
         if (_isClosed)
             link.Stop();

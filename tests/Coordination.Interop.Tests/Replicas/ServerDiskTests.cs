@@ -36,7 +36,7 @@ public sealed class ServerDiskTests : IDisposable
 
         await server.WaitForLineAsync("The backup to ");
         Assert.Equal(last, await File.ReadAllBytesAsync(BackupOn(server.Disk)));
-        Assert.False(File.Exists(BackupOn(server.Disk) + ".tmp"));
+        Assert.Empty(server.Disk.Data.GetFiles("backup*.tmp"));
     });
 
     [Fact]

@@ -43,6 +43,8 @@ if (flags.TlsServer is { } tls)
 try
 {
     ILogger log = logs.CreateLogger<StoredData>();
+    if (flags.Stored.HasSource)
+        ClientPorts.RequireFree(flags); // Once the replica has started, the directory cannot be filled again.
     if (flags.Ensemble is RaftReplicaOptions durable)
         await flags.Stored.FillAsync(durable.Directory, log);
     await using ServedEnsemble served = ServedEnsemble.Start(flags.Ensemble);

@@ -24,6 +24,9 @@ internal sealed class StoredData
     /// <summary>The file for a backup at each SIGHUP; null for none.</summary>
     public string? Backup { get; set; }
 
+    /// <summary>Whether a flag names the first content.</summary>
+    public bool HasSource => Restored is not null || Imported is not null || Salvaged.Count > 0;
+
     /// <summary>Whether more than one flag names the first content.</summary>
     public bool HasSeveralSources =>
         new[] { Restored is not null, Imported is not null, Salvaged.Count > 0 }.Count(static isNamed => isNamed) > 1;

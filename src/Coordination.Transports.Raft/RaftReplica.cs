@@ -89,6 +89,10 @@ public sealed class RaftReplica : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();
+
+        // Once the directory has an identity, its restoration cannot be repeated.
+        if (options.Peers.Count > 0 && FoundingTree.AwaitsFirstStart(new DiskStorage(options.Directory)))
+            new TcpPeers(options, NullLogger.Instance).CheckOwnAddress();
         return new RaftReplica(RunningReplica.Start(options));
     }
 

@@ -22,9 +22,16 @@ internal static class FoundingTree
         if (!DataDirectory.IsUsed(storage))
             return held;
         held.Dispose();
+        string advice = DataDirectory.IsUnjoined(storage)
+            ? " That replica has joined no cluster, so you may empty the directory."
+            : "";
         throw new StorageException(StorageFault.Foreign,
-            $"{storage.Locate("")} already holds the data of a replica. It must be empty.");
+            $"{storage.Locate("")} already holds the data of a replica. It must be empty.{advice}");
     }
+
+    /// <summary>Whether a directory has a tree, and no replica has used it yet.</summary>
+    public static bool AwaitsFirstStart(IStorage storage) =>
+        storage.List("").Contains(Name) && !DataDirectory.IsUsed(storage);
 
     /// <summary>Begins the file in a claimed directory. Disposing deletes it, unless it was written.</summary>
     public static SnapshotFileWriter Begin(IStorage storage)

@@ -35,13 +35,31 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     /// <summary>Resolves the host name of this replica; null for the system's resolver.</summary>
     public Func<string, IPAddress[]>? FindOwnHost { get; init; }
 
-    public void Start(IPeerReceiver receiver, Func<ReplicaIdentity> identity)
+    /// <summary>Throws as <see cref="Start"/> would if the own address is refused or in use. Does not listen.</summary>
+    public void CheckOwnAddress() => AtOwnAddress((security, address) =>
+    {
+        IPEndPoint own = OwnAddress(security, address);
+        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            socket.Bind(own);
+        }
+        catch (SocketException error) when (MayListenEverywhere(error, address, security))
+        {
+            socket.Bind(new IPEndPoint(PeerAddress.All, own.Port));
+        }
+    });
+
+    public void Start(IPeerReceiver receiver, Func<ReplicaIdentity> identity) =>
+        AtOwnAddress((security, address) => Listen(receiver, identity, security, address));
+
+    private void AtOwnAddress(Action<PeerSecurity, string> bind)
     {
         var security = new PeerSecurity(Encoding.UTF8.GetBytes(options.PeerSecret ?? ""), options.PeerTls);
         string address = options.Peers.First(peer => peer.Id == _self).Address;
         try
         {
-            Listen(receiver, identity, security, address);
+            bind(security, address);
         }
         catch (SocketException error)
         {
@@ -250,6 +268,10 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
 
     private bool MayLeaveLoopback(PeerSecurity security) => !security.IsNone || options.AllowUnauthenticatedPeers;
 
+    private bool MayListenEverywhere(SocketException error, string own, PeerSecurity security) =>
+        error.SocketErrorCode == SocketError.AddressNotAvailable
+        && PeerAddress.HasName(own) && MayLeaveLoopback(security);
+
     /// <summary>
     /// The address on which this replica listens. Without authentication it must be a loopback address, unless the
     /// options allow others.
@@ -283,8 +305,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         {
             listener = new PeerListener(_self, address, links, _scheduler);
         }
-        catch (SocketException error) when (error.SocketErrorCode == SocketError.AddressNotAvailable
-            && PeerAddress.HasName(own) && MayLeaveLoopback(links.Security))
+        catch (SocketException error) when (MayListenEverywhere(error, own, links.Security))
         {
             listener = new PeerListener(_self, new IPEndPoint(PeerAddress.All, address.Port), links, _scheduler);
             isLocal = false;

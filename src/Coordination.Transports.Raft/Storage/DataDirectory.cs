@@ -132,14 +132,26 @@ internal sealed class DataDirectory : IDisposable
             return false;
         }
 
-        byte[] bytes = new byte[MostIdentityBytes];
-        Identity = ReplicaIdentity.Parse(bytes.AsSpan(0, file.Read(0, bytes)), path);
+        Identity = ReadIdentity(file, path);
         return true;
     }
 
     /// <summary>Whether a directory has the data of a replica.</summary>
     public static bool IsUsed(IStorage storage) =>
         storage.List("").Contains(IdentityName) || HasFilesOfLog(storage);
+
+    /// <summary>Whether a used directory has only an identity. Its replica has stored no write and no vote.</summary>
+    public static bool IsUnjoined(IStorage storage)
+    {
+        using IStorageFile? file = HasFilesOfLog(storage) ? null : storage.Open(IdentityName);
+        return file is not null && !ReadIdentity(file, storage.Locate(IdentityName)).HasJoined;
+    }
+
+    private static ReplicaIdentity ReadIdentity(IStorageFile file, string path)
+    {
+        byte[] bytes = new byte[MostIdentityBytes];
+        return ReplicaIdentity.Parse(bytes.AsSpan(0, file.Read(0, bytes)), path);
+    }
 
     private static bool HasFilesOfLog(IStorage storage) =>
         storage.List("").Contains(DurableMark.Name)

@@ -1,0 +1,92 @@
+using System.Net;
+using System.Net.Sockets;
+using Coordination.Tests.Samples;
+using Coordination.Transports.Raft;
+using Microsoft.Extensions.Options;
+
+namespace Coordination.Tests.Transports.Raft.Backups;
+
+/// <summary>The first start after a restoration fails, and the operator repeats both.</summary>
+public sealed class RepeatedRestorationTests : IDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("coordination-repeated-").FullName;
+    private readonly TcpListener _taken = new(IPAddress.Loopback, 0);
+
+    public RepeatedRestorationTests() => _taken.Start();
+
+    private string Data => Path.Combine(_folder, "data");
+
+    private string BackupFile => Path.Combine(_folder, "backup");
+
+    public void Dispose()
+    {
+        _taken.Dispose();
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    [Fact]
+    public async Task A_restoration_can_be_repeated_after_a_start_without_a_secret()
+    {
+        await SaveAsync();
+        await RestoreAsync();
+
+        Assert.Throws<OptionsValidationException>(() => Start(new RaftPeer(1, $"0.0.0.0:{FreePorts.Draw(1)[0]}")));
+
+        await RestoreAsync();
+    }
+
+    [Fact]
+    public async Task A_restoration_can_be_repeated_after_a_start_at_a_taken_address()
+    {
+        await SaveAsync();
+        await RestoreAsync();
+
+        var refused = Assert.Throws<SocketException>(() => Start(new RaftPeer(1, $"{_taken.LocalEndpoint}")));
+
+        Assert.StartsWith($"Peers has 1={_taken.LocalEndpoint}: ", refused.Message, StringComparison.Ordinal);
+        await RestoreAsync();
+    }
+
+    [Theory]
+    [InlineData("--client-port")]
+    [InlineData("--metrics-port")]
+    public async Task A_server_restores_nothing_if_a_port_is_taken(string flag)
+    {
+        await SaveAsync();
+        string port = $"{((IPEndPoint)_taken.LocalEndpoint).Port}";
+
+        SampleRun run = await SampleRun.OfAsync("Server", TestContext.Current.CancellationToken,
+            "--data", Data, "--restore", BackupFile, "--client-port", "0", flag, port);
+
+        Assert.Equal(1, run.ExitCode);
+        Assert.Contains("or another port asked for", run.Errors, StringComparison.Ordinal);
+        await RestoreAsync();
+    }
+
+    [Fact]
+    public async Task The_refusal_says_that_a_directory_without_a_cluster_may_be_emptied()
+    {
+        await SaveAsync();
+        await RestoreAsync();
+        await Start(LoopbackMembers.Make(2)).DisposeAsync();
+
+        IOException refused = await Assert.ThrowsAnyAsync<IOException>(RestoreAsync);
+
+        Assert.Contains("has joined no cluster", refused.Message, StringComparison.Ordinal);
+    }
+
+    private RaftReplica Start(params RaftPeer[] peers) => RaftReplica.Start(new() { Directory = Data, Peers = peers });
+
+    private async Task SaveAsync()
+    {
+        await using RaftReplica source = RaftReplica.Start(new() { Directory = Path.Combine(_folder, "source") });
+        await using FileStream file = File.Create(BackupFile);
+        await source.BackupAsync(file);
+    }
+
+    private async Task RestoreAsync()
+    {
+        await using FileStream file = File.OpenRead(BackupFile);
+        await RaftReplica.RestoreAsync(Data, file);
+    }
+}

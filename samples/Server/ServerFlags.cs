@@ -122,7 +122,8 @@ internal sealed class ServerFlags
             return false;
 
         // A file of length 0 may be a named pipe. Opening and closing it here would give its writer an error.
-        if (new FileInfo(path).Length > 0)
+        var file = new FileInfo(Path.GetFullPath(path)); // A symbolic link has a length of its own.
+        if ((file.ResolveLinkTarget(returnFinalTarget: true) ?? file) is FileInfo { Exists: true, Length: > 0 })
             File.OpenHandle(path).Dispose();
         return true;
     }

@@ -66,6 +66,13 @@ internal sealed class ApplierActor(
         return last;
     }
 
+    /// <summary>Notes a new role of the core. Only the core's thread may call this.</summary>
+    public void Follow(ApplierMessage.Led led)
+    {
+        standing.Announce(led);
+        Post(led);
+    }
+
     protected override void On(List<ApplierMessage> messages)
     {
         foreach (ApplierMessage message in messages)

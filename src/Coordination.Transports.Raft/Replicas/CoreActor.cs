@@ -142,7 +142,7 @@ internal sealed class CoreActor(
         _ticksSinceCommit = 0;
         if (core.Leader == _self)
             return;
-        _own.TakeBackAll();
+        _own.Repeat();
         (_attempt, _part) = (_attempt + 1, 0);
     }
 
@@ -268,7 +268,7 @@ internal sealed class CoreActor(
                 break;
             case RaftOutput.RoleChanged changed:
                 exchanges.Forget();
-                parts.Applier.Post(new ApplierMessage.Led(changed.Role, changed.Term, changed.Leader));
+                parts.Applier.Follow(new ApplierMessage.Led(changed.Role, changed.Term, changed.Leader));
                 break;
             case RaftOutput.InstallSnapshot install:
                 Install(install.Position);

@@ -38,7 +38,12 @@ internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience)
     /// Ends the sessions of silent replicas. Call it with every tick. It checks at most once a second, because it
     /// visits all sessions. After a pause of this process, the silence is counted again from the start.
     /// </summary>
-    public void ExpireSessions(CoordinationEnsemble ensemble)
+    /// <param name="ensemble">The ensemble that has the sessions.</param>
+    /// <param name="stillLeads">
+    /// Whether this replica has led all the time. A follower does not hear the other followers, and may be proven all
+    /// the same. So this is asked after the ensemble has checked its proof.
+    /// </param>
+    public void ExpireSessions(CoordinationEnsemble ensemble, Func<bool> stillLeads)
     {
         long now = time.GetTimestamp();
         if (time.GetElapsedTime(_asked, now) > _pause)
@@ -48,9 +53,10 @@ internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience)
             return;
         _looked = now;
         TimeSpan least = PlantedBugs.IsOn(PlantedBugs.ForgetsPatience) ? TimeSpan.Zero : patience;
-        ensemble.ExpireSessionsOf(replica => SilenceOf(replica) - least);
+        ensemble.ExpireSessionsOf(replica => stillLeads() ? SilenceOf(replica, now) - least : TimeSpan.Zero);
     }
 
-    private TimeSpan SilenceOf(byte replica) =>
-        time.GetElapsedTime(Math.Max(_leadingSince, Volatile.Read(ref _heard[replica])));
+    // Until a fixed moment, because the process may be paused while it visits the sessions.
+    private TimeSpan SilenceOf(byte replica, long now) =>
+        time.GetElapsedTime(Math.Max(_leadingSince, Volatile.Read(ref _heard[replica])), now);
 }

@@ -19,10 +19,12 @@ internal sealed class Standing(
 {
     private readonly ManualResetEventSlim _hasServed = new();
     private ApplierMessage.Led _led = new(RaftRole.Follower, 0, 0);
+    private long _leadingTerm; // The term in which the core leads now; 0 for none.
     private long _appliedTerm;
     private int _ticksWithout;
+    private Func<bool>? _stillLeads;
 
-    /// <summary>Whether this replica leads.</summary>
+    /// <summary>Whether this replica led at the applier's place in its messages. That may be seconds ago.</summary>
     private bool Leads => _led.Role == RaftRole.Leader;
 
     /// <summary>Further work that a leader does with every tick.</summary>
@@ -33,6 +35,10 @@ internal sealed class Standing(
 
     /// <summary>Whether this replica knows a leader, and has applied the first entry of that leader's term.</summary>
     public bool HasCaughtUp => _led.Leader != 0 && _appliedTerm == _led.Term;
+
+    /// <summary>Notes the core's new role, long before <see cref="OnLed"/>. The core's thread calls this.</summary>
+    public void Announce(ApplierMessage.Led led) =>
+        Volatile.Write(ref _leadingTerm, led.Role == RaftRole.Leader ? led.Term : 0);
 
     public void OnLed(ApplierMessage.Led led)
     {
@@ -65,10 +71,10 @@ internal sealed class Standing(
         {
             _ticksWithout = 0;
             Serve();
-            if (!Leads)
+            if (!StillLeads())
                 return;
             ensemble.EnforceQuota(enforceQuota); // Refused while the replica is unproven or busy.
-            silent.ExpireSessions(ensemble);
+            silent.ExpireSessions(ensemble, _stillLeads ??= StillLeads);
             Upkeep?.Invoke();
         }
         else if ((++_ticksWithout > patience || !ensemble.IsProven) && !ensemble.IsSuspended)
@@ -94,6 +100,8 @@ internal sealed class Standing(
         if (Leads)
             ensemble.EnforceQuota(enforceQuota);
     }
+
+    private bool StillLeads() => Leads && Volatile.Read(ref _leadingTerm) == _led.Term;
 
     private void Serve()
     {

@@ -58,6 +58,9 @@ internal sealed class MemberWorld(Simulation simulation)
     /// <summary>Whether replicas serve reads without a majority, and clients accept that.</summary>
     public bool AllowsReadOnly { get; init; }
 
+    /// <summary>Called on the applier of a replica, with its number, before it applies a command.</summary>
+    public Action<byte>? Applying { get; set; }
+
     public static RaftPeer[] Peers(params byte[] ids) => [.. ids.Select(id => new RaftPeer(id, $"host{id}:1"))];
 
     /// <summary>Starts a replica with what its disk has; a new one with an empty one.</summary>
@@ -84,6 +87,7 @@ internal sealed class MemberWorld(Simulation simulation)
             options.FindPeers = Registry is { } registry ? token => registry(id, token) : null;
             options.FounderCount = FounderCount;
             options.FixedPeers = FixedPeers;
+            options.Applied = (_, _) => Applying?.Invoke(id);
             options.ReadOnlyWithoutQuorum = AllowsReadOnly;
         };
         IPeers network = Registry is null ? Network.Connect(id) : new AddressedPeers(Network.Connect(id));

@@ -3,6 +3,7 @@ using Coordination.Transports;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
+using Coordination.Tree.Commands;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Coordination.Testing;
@@ -214,7 +215,7 @@ internal sealed class SimulatedReplica : ITransport
         options.Replica = Id;
         options.Peers = _cluster.Members;
         options.Snapshots = _cluster.Snapshots;
-        options.Applied = _cluster.OnApplied;
+        options.Applied = DrawApplied(process.TimeProvider, random.Fork("applying"));
         options.AppliesOn = DrawApplying(process.TimeProvider);
         var storage = new StorageOptions
         {
@@ -234,6 +235,17 @@ internal sealed class SimulatedReplica : ITransport
         {
             OnFailed(failure);
         }
+    }
+
+    private Action<ClusterOrigin, Command> DrawApplied(SimulatedTimeProvider time, SeededRandom random)
+    {
+        double share = random.Chance(0.5) ? random.NextDouble() : 0;
+        return (origin, command) =>
+        {
+            _cluster.OnApplied(origin, command);
+            if (share * _cluster.Mix.SlowestApplying is { Ticks: > 0 } work)
+                time.Work(work);
+        };
     }
 
     // A busy machine applies committed entries later than others do.

@@ -190,6 +190,12 @@ public sealed class Faults
     /// </summary>
     internal double PlainHandshake { get; set; }
 
+    /// <summary>
+    /// The longest time that a replica takes to apply one command. Each process draws its own. Its other parts go on
+    /// meanwhile, so it can work steadily and still be seconds behind.
+    /// </summary>
+    internal TimeSpan SlowestApplying { get; set; }
+
     /// <summary>Draws the mix of one seed. Without <see cref="IsSwarm"/> the mix is a copy of these faults.</summary>
     public Faults DrawMix(SeededRandom random)
     {

@@ -33,6 +33,13 @@ public sealed class ReplicatedRecipeTests
     }
 
     [Fact]
+    public Task Clients_above_replicas_that_apply_slowly_keep_every_promise()
+    {
+        TestScale.SkipIfQuick();
+        return Sweep.RunAsync("Clients above slow replicas", 5, World.RunAboveSlowClusterAsync, World.Options);
+    }
+
+    [Fact]
     public Task Clients_above_five_replicas_keep_every_promise()
     {
         TestScale.SkipIfQuick();

@@ -58,6 +58,10 @@ internal static class World
     public static Task RunAboveFiveAsync(Testing.Simulation simulation) =>
         RunAsync(simulation, log: null, replicas: 5);
 
+    /// <summary>The same above three replicas, some of which apply commands more slowly than they come.</summary>
+    public static Task RunAboveSlowClusterAsync(Testing.Simulation simulation) =>
+        RunAsync(simulation, log: null, replicas: 3, appliesSlowly: true);
+
     /// <summary>The same, and some connections reach the ensemble by ZooKeeper's plain handshake.</summary>
     public static Task RunWithPlainHandshakesAsync(Testing.Simulation simulation) =>
         RunAsync(simulation, log: null, hasPlainHandshakes: true);
@@ -82,10 +86,11 @@ internal static class World
         LogFaults? log,
         int replicas = 0,
         bool hasPlainHandshakes = false,
-        bool allowsReadOnly = false)
+        bool allowsReadOnly = false,
+        bool appliesSlowly = false)
     {
         SeededRandom random = simulation.Random;
-        StartEnsemble(simulation, log, replicas, hasPlainHandshakes, allowsReadOnly);
+        StartEnsemble(simulation, log, replicas, hasPlainHandshakes, allowsReadOnly, appliesSlowly);
         int steps = random.Next(10, 40);
         bool areSessionsEnded = random.Chance(0.2);
 
@@ -131,7 +136,12 @@ internal static class World
     }
 
     private static void StartEnsemble(
-        Testing.Simulation simulation, LogFaults? log, int replicas, bool hasPlainHandshakes, bool allowsReadOnly)
+        Testing.Simulation simulation,
+        LogFaults? log,
+        int replicas,
+        bool hasPlainHandshakes,
+        bool allowsReadOnly,
+        bool appliesSlowly)
     {
         SeededRandom random = simulation.Random;
         Faults faults = random.Next(3) switch
@@ -153,6 +163,7 @@ internal static class World
             return;
         }
 
+        faults.SlowestApplying = TimeSpan.FromMilliseconds(appliesSlowly ? 400 : 0);
         faults.CrashesPerMinute = 1;
         faults.ReplacementsPerMinute = 1;
         simulation.Cluster(replicas, faults, replica =>

@@ -3,6 +3,9 @@ namespace Coordination.Raft;
 /// <summary>The settings of a core. Times are in ticks; in production a tick is 50 ms by default.</summary>
 internal sealed record RaftConfig
 {
+    /// <summary>The default of <see cref="MostBytesKeptForMembers"/>.</summary>
+    public const long DefaultBytesKeptForMembers = 256 << 20;
+
     /// <summary>The number of this replica, from 1.</summary>
     public required byte Id { get; init; }
 
@@ -51,9 +54,9 @@ internal sealed record RaftConfig
 
     /// <summary>
     /// The size limit of further entries that stay in memory for members that were sent a snapshot and have not caught
-    /// up, in bytes. Default: 256 MiB.
+    /// up, in bytes. If twice the size of the newest snapshot is more, that is the limit. Default: 256 MiB.
     /// </summary>
-    public long MostBytesKeptForMembers { get; init; } = 256 << 20;
+    public long MostBytesKeptForMembers { get; init; } = DefaultBytesKeptForMembers;
 
     /// <summary>
     /// Whether the replica has no other members. Entries then leave the memory once they are applied. Default: false.

@@ -178,8 +178,9 @@ internal sealed class RaftCore
         switch (input)
         {
             case RaftInput.SnapshotReady ready:
-                Replicator.Compact(_state, _state.Log.FindKept(
-                    ready.Index, _state.Config.EntriesKeptBehindSnapshot, _state.Config.MostBytesKeptBehindSnapshot));
+                long kept = _state.Log.FindKept(
+                    ready.Index, _state.Config.EntriesKeptBehindSnapshot, _state.Config.MostBytesKeptBehindSnapshot);
+                Replicator.Compact(_state, kept, ready.Bytes);
                 break;
             case RaftInput.SnapshotSent sent when _state.Leading?.Find(sent.Peer) is { } peer:
                 Replicator.SnapshotSent(_state, peer);

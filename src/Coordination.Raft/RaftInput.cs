@@ -48,7 +48,9 @@ internal abstract record RaftInput
     /// <summary>
     /// A snapshot of the state after this entry is complete and durable. Entries that it replaces leave the memory.
     /// </summary>
-    public sealed record SnapshotReady(long Index) : RaftInput;
+    /// <param name="Index">The last entry in the snapshot.</param>
+    /// <param name="Bytes">The size of the snapshot. See <see cref="RaftConfig.MostBytesKeptForMembers"/>.</param>
+    public sealed record SnapshotReady(long Index, long Bytes = 0) : RaftInput;
 
     /// <summary>
     /// The transfer that <see cref="RaftOutput.SendSnapshot"/> asked for has ended, successfully or not.

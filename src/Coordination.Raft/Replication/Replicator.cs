@@ -67,12 +67,15 @@ internal static class Replicator
     /// Removes the entries up to an index from memory, because a new snapshot has them. Entries stay if a member needs
     /// them after an earlier snapshot. Otherwise, during many writes, each snapshot would be outdated on arrival.
     /// </summary>
-    public static void Compact(CoreState state, long index)
+    public static void Compact(CoreState state, long index, long snapshotBytes)
     {
         if (index <= state.Log.Start.Index)
             return;
         long needed = state.Leading is { } leading ? FindNeeded(leading, index) : index;
-        bool hasRoom = state.Log.BytesBetween(needed, index) <= state.Config.MostBytesKeptForMembers;
+
+        // The log between two snapshots grows with the state, so the limit must grow with it too.
+        long mostBytes = Math.Max(state.Config.MostBytesKeptForMembers, 2 * snapshotBytes);
+        bool hasRoom = state.Log.BytesBetween(needed, index) <= mostBytes;
         state.Log.Compact(hasRoom ? needed : index);
     }
 

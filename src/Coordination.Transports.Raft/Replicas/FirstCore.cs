@@ -16,6 +16,7 @@ internal static class FirstCore
             Id = options.Replica,
             Incarnation = own.Incarnation,
             EntriesKeptBehindSnapshot = isAlone ? 0 : options.Snapshots.EntriesKept,
+            MostBytesKeptForMembers = options.Snapshots.BytesKeptForMembers,
             IsAlone = isAlone,
 
             // ReplicaLog limits the pending commands of each replica's own clients instead.

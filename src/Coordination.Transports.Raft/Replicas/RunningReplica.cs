@@ -350,10 +350,10 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     private void Tell(PeerMessage.Digest digest) =>
         _parts?.Core.Post(new CoreMessage(null, Heard: digest, Peer: _options.Replica));
 
-    private void OnSnapshot(SnapshotHeader header)
+    private void OnSnapshot(SnapshotHeader header, long bytes)
     {
         _parts?.Writer.Post(new WriterMessage(null, header.Position));
-        _parts?.Core.Post(new CoreMessage(new RaftInput.SnapshotReady(header.Position.Index)));
+        _parts?.Core.Post(new CoreMessage(new RaftInput.SnapshotReady(header.Position.Index, bytes)));
     }
 
     /// <summary>

@@ -1,3 +1,5 @@
+using Coordination.Raft;
+
 namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>Decides when a replica takes a snapshot, and when replicas compare their states.</summary>
@@ -30,6 +32,9 @@ internal sealed record SnapshotPolicy(
 
     /// <summary>The least size of the new entries before a snapshot, as a share of the tree.</summary>
     public double ShareOfTree { get; init; }
+
+    /// <inheritdoc cref="RaftConfig.MostBytesKeptForMembers" />
+    public long BytesKeptForMembers { get; init; } = RaftConfig.DefaultBytesKeptForMembers;
 
     /// <summary>Returns the limits for a tree of this size.</summary>
     /// <param name="znodes">The number of znodes.</param>

@@ -7,14 +7,14 @@ namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>Writes images of the tree to the disk, while the tree continues to change.</summary>
 /// <param name="files">The snapshots on the disk.</param>
-/// <param name="written">Called for each snapshot that is durable.</param>
+/// <param name="written">Called for each snapshot that is durable, with its size in bytes.</param>
 /// <param name="time">The clock.</param>
 /// <param name="logger">The logger for snapshots without room on the disk, or without a file handle.</param>
 /// <param name="scheduler">The scheduler that runs the actor.</param>
 /// <param name="fail">Called if the actor throws an exception.</param>
 internal sealed partial class SnapshotTaker(
     SnapshotFiles files,
-    Action<SnapshotHeader> written,
+    Action<SnapshotHeader, long> written,
     TimeProvider time,
     ILogger logger,
     IWorkScheduler scheduler,
@@ -56,9 +56,10 @@ internal sealed partial class SnapshotTaker(
         foreach ((SnapshotHeader header, TreeImage image) in messages)
         {
             bool isWritten = false;
+            long bytes = 0;
             try
             {
-                isWritten = TryWrite(header, image);
+                isWritten = TryWrite(header, image, out bytes);
                 _missed = 0;
             }
             catch (StorageException error) when (error.Fault == StorageFault.Full || error.LacksHandles)
@@ -72,19 +73,20 @@ internal sealed partial class SnapshotTaker(
             if (!isWritten)
                 continue;
             LastZxid = image.Zxid.Value;
-            written(header); // Last, because it may start the next snapshot at once.
+            written(header, bytes); // Last, because it may start the next snapshot at once.
         }
     }
 
-    private bool TryWrite(SnapshotHeader header, TreeImage image)
+    private bool TryWrite(SnapshotHeader header, TreeImage image, out long bytes)
     {
         using SnapshotFileWriter file = files.Create(header.Position);
         file.Write(header.ToBytes());
         _pace.Begin();
-        if (!file.TryWrite(image, IsOverAfterRest))
-            return false;
-        file.Commit();
-        return true;
+        bool isWhole = file.TryWrite(image, IsOverAfterRest);
+        if (isWhole)
+            file.Commit();
+        bytes = file.Length;
+        return isWhole;
     }
 
     private bool IsOverAfterRest()

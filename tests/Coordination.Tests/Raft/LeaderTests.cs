@@ -70,6 +70,28 @@ public sealed class LeaderTests
         Assert.Equal(20_001, core.Core.State.Log.Start.Index);
     }
 
+    /// <summary>The log between two snapshots grows with the tree. Here 300 MiB of it are at stake.</summary>
+    [Theory]
+    [InlineData(149, false)]
+    [InlineData(151, true)]
+    public void The_log_is_kept_for_a_follower_up_to_twice_the_size_of_the_snapshot(long snapshotMiB, bool isKept)
+    {
+        CoreUnderTest core = CoreUnderTest.Leader(3, [.. Enumerable.Repeat(1L, 30_000)]);
+        core.Receive(2, new AppendAnswer(2, 30_002));
+        core.Step(new RaftInput.SnapshotReady(30_000));
+        core.Receive(3, new AppendRejection(2, 30_001, new(1, 1)));
+        byte[] payload = new byte[1 << 20];
+        for (int i = 0; i < 363; i++) // The last 63 stay behind every snapshot.
+        {
+            core.Propose(payload);
+            core.Receive(2, new AppendAnswer(2, core.Core.Last.Index));
+        }
+
+        core.Step(new RaftInput.SnapshotReady(core.Core.Last.Index, snapshotMiB << 20));
+
+        Assert.Equal(isKept, core.Core.State.Log.Start.Index <= 30_000);
+    }
+
     /// <summary>What waits for a slow follower is bounded in messages and in bytes.</summary>
     [Fact]
     public void A_follower_that_does_not_answer_is_not_flooded()

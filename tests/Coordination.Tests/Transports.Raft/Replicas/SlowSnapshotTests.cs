@@ -41,16 +41,27 @@ public sealed class SlowSnapshotTests
         Assert.Equal(2, LinesOf(worlds[2], EventIds.ReceivingStopped).Length);
     });
 
+    /// <summary>The fixed limit is 0 here, so only the size of the snapshot lets the leader keep entries.</summary>
+    [Fact]
+    public Task One_is_enough_though_the_leader_takes_others_meanwhile() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest[] worlds = await CatchUpAsync(simulation, TimeSpan.FromSeconds(1), writesMeanwhile: 200);
+
+        Assert.Single(LinesOf(worlds[2], EventIds.SnapshotReceived));
+    });
+
     private static string[] LinesOf(ReplicaUnderTest world, int id) =>
         [.. world.Log.Lines.Where(line => line.Id == id).Select(line => line.Text)];
 
     /// <summary>Replica 3 comes back, and gets a snapshot of four parts.</summary>
-    private static async Task<ReplicaUnderTest[]> CatchUpAsync(Simulation simulation, TimeSpan perPart)
+    private static async Task<ReplicaUnderTest[]> CatchUpAsync(
+        Simulation simulation, TimeSpan perPart, int writesMeanwhile = 0)
     {
         var network = new SimulatedNetwork(simulation);
         ReplicaUnderTest[] worlds = [.. Members.Select(member => new ReplicaUnderTest(simulation, member.Id)
         {
             WritesOn = member.Id == 3 ? new SlowReceipt(simulation.TimeProvider, perPart) : null,
+            Configure = options => options.Snapshots = options.Snapshots with { BytesKeptForMembers = 0 },
         })];
         RunningReplica[] replicas = [.. Members.Select((_, i) => Start(i))];
         await WriteAsync("/first-", 1, bytes: 0);
@@ -61,7 +72,10 @@ public sealed class SlowSnapshotTests
         await WriteAsync("/small-", 100, bytes: 0);
 
         replicas[2] = Start(2);
-        await simulation.TimeProvider.DelayAsync(perPart * 20);
+        await simulation.TimeProvider.DelayAsync(perPart);
+        if (writesMeanwhile > 0)
+            await WriteAsync("/meanwhile-", writesMeanwhile, bytes: 0);
+        await simulation.TimeProvider.DelayAsync(perPart * 19);
 
         Assert.Equal(replicas[0].Ensemble.LastZxid, replicas[2].Ensemble.LastZxid);
         foreach (RunningReplica replica in replicas)

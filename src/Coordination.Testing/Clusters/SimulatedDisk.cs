@@ -23,7 +23,7 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
     /// <summary>The operation that is to fail, and its fault.</summary>
     public (int Step, DiskFault Fault) Plan { get; set; }
 
-    /// <summary>Whether no file can be created, because the process has used up its file handles.</summary>
+    /// <summary>Whether no file or directory can be opened, because the process has used up its file handles.</summary>
     public bool LacksHandles { get; set; }
 
     /// <summary>Called when an operation ends the process.</summary>
@@ -40,8 +40,7 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
     public IStorageFile Create(string name)
     {
         Step(name);
-        if (LacksHandles)
-            throw new StorageException(StorageFault.Failed, $"{Locate(name)} got no handle.") { LacksHandles = true };
+        RequireHandle(name);
         if (_files.TryGetValue(name, out SimulatedFile? file))
         {
             file.Resize(0);
@@ -58,6 +57,7 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
     public IStorageFile? Open(string name)
     {
         CheckWritable(name);
+        RequireHandle(name);
         return _files.TryGetValue(name, out SimulatedFile? file) ? new Handle(this, name, file) : null;
     }
 
@@ -79,15 +79,20 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
         Change(name, files => files.Remove(name));
     }
 
-    public IReadOnlyList<string> List(string directory) =>
-    [
-        .. _files.Keys.Where(name => DirectoryOf(name) == directory)
-            .Select(name => name[directory.Length..].TrimStart('/')),
-    ];
+    public IReadOnlyList<string> List(string directory)
+    {
+        RequireHandle(directory);
+        return
+        [
+            .. _files.Keys.Where(name => DirectoryOf(name) == directory)
+                .Select(name => name[directory.Length..].TrimStart('/')),
+        ];
+    }
 
     public void SyncDirectory(string name)
     {
         Step(name);
+        RequireHandle(name);
         foreach ((string directory, Action<Dictionary<string, SimulatedFile>> apply) in _unsynced)
         {
             if (directory == name)
@@ -189,6 +194,12 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
         if (fault == DiskFault.Error)
             throw new StorageException(StorageFault.Failed, $"{Locate(name)} failed.");
         CheckWritable(name);
+    }
+
+    private void RequireHandle(string name)
+    {
+        if (LacksHandles)
+            throw new StorageException(StorageFault.Failed, $"{Locate(name)} got no handle.") { LacksHandles = true };
     }
 
     private void CheckWritable(string name)

@@ -107,16 +107,15 @@ internal sealed class WriteAheadLog : IDisposable
     /// Notes that a snapshot at a position of the log is durable. Deletes the data that neither this snapshot nor the
     /// one before needs. A snapshot that is older than the last one is ignored, because another one was installed while
     /// it was written. If the last one was found damaged and set aside, older data stays until there are two new
-    /// snapshots.
+    /// snapshots. Without a free file handle nothing is noted, and the data stays until a later snapshot.
     /// </summary>
     public void SnapshotAt(LogPosition position)
     {
         ThrowIfBroken();
         ArgumentOutOfRangeException.ThrowIfGreaterThan(position.Index, _state.Last.Index);
         LogPosition last = _state.NewerSnapshot;
-        if (position.Index <= last.Index)
+        if (position.Index <= last.Index || TryList(_directory.Snapshots.List) is not { } whole)
             return;
-        IReadOnlyList<LogPosition> whole = _directory.Snapshots.List();
         LogPosition before = whole.FirstOrDefault(snapshot => snapshot.Index < position.Index);
         bool isLastMissing = last.Index > 0 && !whole.Contains(last);
         if (isLastMissing && before.Index < last.Index)
@@ -264,14 +263,9 @@ internal sealed class WriteAheadLog : IDisposable
         long needed = PlantedBugs.IsOn(PlantedStorageBugs.KeepsOneSnapshot)
             ? _state.NewerSnapshot.Index : _state.OlderSnapshot.Index;
         int first = Math.Max(0, _segments.FindLastIndex(segment => segment.State.Last.Index <= needed));
+        if (TryList(() => ListUnneeded(_segments[first])) is not { } unneeded)
+            return false; // The next snapshot finds these files again.
         _segments.RemoveRange(0, first);
-        List<string> unneeded =
-        [
-            .. _directory.Snapshots.NamesBefore(_state.OlderSnapshot),
-            .. _directory.Storage.List(SegmentName.Directory)
-                .Where(file => SegmentName.FirstBatch(file) <= _segments[0].LastBatch)
-                .Select(file => $"{SegmentName.Directory}/{file}"),
-        ];
 
         // Writes wait while the room is freed, so do that here only if the disk is nearly full.
         if (Shortage is null)
@@ -279,5 +273,27 @@ internal sealed class WriteAheadLog : IDisposable
         else
             unneeded.ForEach(_directory.Storage.Delete);
         return first > 0;
+    }
+
+    private List<string> ListUnneeded(SegmentHeader firstNeeded) =>
+    [
+        .. _directory.Snapshots.NamesBefore(_state.OlderSnapshot),
+        .. _directory.Storage.List(SegmentName.Directory)
+            .Where(file => SegmentName.FirstBatch(file) <= firstNeeded.LastBatch)
+            .Select(file => $"{SegmentName.Directory}/{file}"),
+    ];
+
+    /// <summary>Lists files. Returns null if the process has no free file handle for that.</summary>
+    private static T? TryList<T>(Func<T> list)
+        where T : class
+    {
+        try
+        {
+            return list();
+        }
+        catch (StorageException error) when (error.LacksHandles)
+        {
+            return null;
+        }
     }
 }

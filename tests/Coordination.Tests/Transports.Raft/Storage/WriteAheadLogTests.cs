@@ -36,6 +36,34 @@ public sealed class WriteAheadLogTests
         Assert.Null(recovered.Warning);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Without_file_handles_old_files_stay_until_a_later_snapshot(bool isInstalled)
+    {
+        using DataDirectory directory = OpenMember(_disk);
+        using WriteAheadLog log = WriteAheadLog.Open(directory, out _);
+        log.Append(Write(Entries(1, 100, bytes: 500)));
+        string[] old = [$"log/{_disk.List("log").Min()}", "snap/0000000000000032-00000001.snap"];
+        Save(directory.Snapshots, new(50, 1));
+        log.SnapshotAt(new(50, 1));
+        Save(directory.Snapshots, new(100, 1));
+
+        _disk.LacksHandles = true;
+        (isInstalled ? log.InstalledAt : (Action<LogPosition>)log.SnapshotAt)(new(100, 1));
+        log.Append(Write(Entries(101, 102)));
+        Assert.Equal(2, old.Count(_disk.Files.ContainsKey));
+
+        _disk.LacksHandles = false;
+        for (long index = 101; index <= 102; index++)
+        {
+            Save(directory.Snapshots, new(index, 1));
+            log.SnapshotAt(new(index, 1));
+        }
+
+        Assert.DoesNotContain(old, _disk.Files.ContainsKey);
+    }
+
     [Fact]
     public void Truncated_entries_do_not_return()
     {

@@ -39,9 +39,23 @@ internal sealed partial class SnapshotReceiver(
         foreach ((byte peer, PeerMessage.SnapshotPart? part) in messages)
         {
             if (part is not null)
-                Take(peer, part);
+                TryTake(peer, part);
             else if (peer == _sender)
                 GiveUp("the connection broke"); // The unfinished file may be as large as the whole tree.
+        }
+    }
+
+    private void TryTake(byte peer, PeerMessage.SnapshotPart part)
+    {
+        try
+        {
+            Take(peer, part);
+        }
+        catch (StorageException error) when (error.LacksHandles)
+        {
+            // The leader gets no answer, and begins again when its patience ends.
+            CountFailure("this replica has no free file handle");
+            End();
         }
     }
 
@@ -89,12 +103,19 @@ internal sealed partial class SnapshotReceiver(
         _file = files.Create(_position);
     }
 
-    /// <summary>Ends any transfer. Warns of the first in a row, the second, the fourth, and so on.</summary>
+    /// <summary>Ends any transfer.</summary>
     private void GiveUp(string reason)
     {
-        if (_file is not null && BitOperations.IsPow2(++_failures))
-            Log.Stopped(logger, _sender, _file.Length, _bytes, reason, _failures);
+        if (_file is not null)
+            CountFailure(reason);
         End();
+    }
+
+    /// <summary>Warns of the first failure in a row, the second, the fourth, and so on.</summary>
+    private void CountFailure(string reason)
+    {
+        if (BitOperations.IsPow2(++_failures))
+            Log.Stopped(logger, _sender, _file?.Length ?? 0, _bytes, reason, _failures);
     }
 
     private void End()

@@ -26,6 +26,7 @@ internal sealed partial class SnapshotSender(
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     // After the last part the replica checks the whole snapshot, which takes seconds for a million znodes.
+    // A snapshot of one part needs no such time.
     private static readonly TimeSpan PatienceAtEnd = TimeSpan.FromMinutes(1);
 
     // The greatest number of times that the patience is doubled.
@@ -55,7 +56,8 @@ internal sealed partial class SnapshotSender(
         foreach ((byte peer, Sending sending) in _sendings.ToArray())
         {
             int late = _late.GetValueOrDefault(peer);
-            TimeSpan patience = (sending.IsAllSent ? PatienceAtEnd : Patience) * (1 << late);
+            bool isChecked = sending.IsAllSent && sending.Bytes > PartBytes;
+            TimeSpan patience = (isChecked ? PatienceAtEnd : Patience) * (1 << late);
             if (time.GetElapsedTime(sending.Asked) <= patience)
                 continue;
             _late[peer] = Math.Min(late + 1, MostDoublings);
@@ -71,8 +73,7 @@ internal sealed partial class SnapshotSender(
             CountFailure(peer, old, "the replica needs another one");
         }
 
-        if (files.List().Select(position => TryOpen(term, position)).FirstOrDefault(found => found is not null)
-            is not { } sending)
+        if (TryOpenNewest(peer, term) is not { } sending)
         {
             parts.Core.Post(new CoreMessage(new RaftInput.SnapshotSent(peer)));
             return;
@@ -82,13 +83,26 @@ internal sealed partial class SnapshotSender(
         Continue(peer, sending, 0);
     }
 
+    private Sending? TryOpenNewest(byte peer, long term)
+    {
+        try
+        {
+            return files.List().Select(position => TryOpen(term, position)).FirstOrDefault(found => found is not null);
+        }
+        catch (StorageException error) when (error.LacksHandles)
+        {
+            CountFailure(peer, null, "this replica has no free file handle");
+            return null;
+        }
+    }
+
     private Sending? TryOpen(long term, LogPosition position)
     {
         try
         {
             return files.Open(position) is { } file ? new Sending(term, position, file) : null;
         }
-        catch (StorageException error) when (error.Fault == StorageFault.Failed)
+        catch (StorageException error) when (error.Fault == StorageFault.Failed && !error.LacksHandles)
         {
             Replace(position, error.Message, isDamaged: false);
             return null;
@@ -150,14 +164,25 @@ internal sealed partial class SnapshotSender(
     /// </summary>
     private void Replace(LogPosition position, string fault, bool isDamaged)
     {
-        if (!files.List().Contains(position))
-            return;
-        Log.Damaged(logger, fault);
-        if (isDamaged)
-            files.SetAside(position);
-        else
-            files.PassOver(position);
-        parts.Applier.Post(ApplierMessage.TakeSnapshot.Instance);
+        bool isExcluded = false;
+        try
+        {
+            if (!files.List().Contains(position))
+                return;
+            Log.Damaged(logger, fault);
+            isExcluded = true;
+            if (isDamaged)
+                files.SetAside(position);
+            else
+                files.PassOver(position);
+        }
+        catch (StorageException error) when (error.LacksHandles)
+        {
+            // If the list has failed, the next transfer finds the fault again. Otherwise the file only keeps its name.
+        }
+
+        if (isExcluded)
+            parts.Applier.Post(ApplierMessage.TakeSnapshot.Instance);
     }
 
     private void Send(byte peer, Sending sending, long offset)
@@ -179,11 +204,11 @@ internal sealed partial class SnapshotSender(
     }
 
     /// <summary>Warns of the first failure in a row, the second, the fourth, and so on.</summary>
-    private void CountFailure(byte peer, Sending sending, string reason)
+    private void CountFailure(byte peer, Sending? sending, string reason)
     {
         int failures = _failures[peer] = _failures.GetValueOrDefault(peer) + 1;
         if (BitOperations.IsPow2(failures))
-            Log.Stopped(logger, peer, sending.ConfirmedBytes, sending.Bytes, reason, failures);
+            Log.Stopped(logger, peer, sending?.ConfirmedBytes ?? 0, sending?.Bytes ?? 0, reason, failures);
     }
 
     private void End(byte peer, Sending sending)

@@ -18,6 +18,7 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
     private Queue<PendingAnswer>? _pending;
 
     private long _bytes; // Of the unanswered requests.
+    private Zxid _toldZxid; // Of the last answer; none before the first.
     private ConnectionCounters _counters = new();
     private bool _knowsReadOnlyFlag;
     private bool _knowsLimits;
@@ -90,6 +91,7 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
     /// <summary>Writes the answer to a get, while no earlier request is unanswered.</summary>
     public void WriteData(int xid, Zxid zxid, ReadOnlyMemory<byte> data, in Stat stat)
     {
+        _toldZxid = zxid;
         _counters.CountAnswer(xid, OpCode.GetData, zxid);
         int bytes = AnswerEncoder.WriteData(sends.Writer, xid, zxid, data, stat);
         Written = Written.With(OpCode.GetData, sizeof(int) + bytes);
@@ -146,6 +148,7 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
     private int Put<R>(int xid, OpCode wireOp, in Answer<R> answer)
         where R : Response
     {
+        _toldZxid = answer.Zxid;
         _counters.CountAnswer(xid, wireOp, answer.Zxid);
         int start = sends.Writer.Length;
         int bytes = AnswerEncoder.Write(sends.Writer, Dialect, xid, wireOp, answer);
@@ -170,13 +173,15 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
         return sizeof(int) + bytes;
     }
 
+    // These answers do not pass the ensemble's outbox, so they can overtake events. They must not tell a newer zxid:
+    // after a disconnect the client would re-arm its watches from there, and miss those events.
     private void WriteOwn()
     {
         while (_pending is not null && _pending.TryPeek(out PendingAnswer oldest) && oldest.Code is { } code)
         {
             _pending.Dequeue();
             _bytes -= oldest.Bytes;
-            WriteNow(oldest.Xid, oldest.WireOp, new Answer<Response>(server.Ensemble.LastZxid, code, oldest.Body));
+            WriteNow(oldest.Xid, oldest.WireOp, new Answer<Response>(_toldZxid, code, oldest.Body));
         }
     }
 }

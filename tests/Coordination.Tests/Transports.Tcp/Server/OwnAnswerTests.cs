@@ -1,0 +1,54 @@
+using System.Buffers.Binary;
+using Coordination.Protocol;
+using Coordination.Requests;
+
+namespace Coordination.Tests.Transports.Tcp.Server;
+
+/// <summary>
+/// The zxid of answers that the server makes itself. They can overtake events, and a client re-arms its watches from
+/// the zxid of its last answer.
+/// </summary>
+public sealed class OwnAnswerTests
+{
+    private const int UnknownOperation = 9_999;
+
+    [Theory]
+    [InlineData((int)OpCode.GetData, ErrorCode.MarshallingError)]
+    [InlineData(UnknownOperation, ErrorCode.Unimplemented)]
+    public async Task A_refusal_repeats_the_zxid_of_the_answer_before_it(int operation, ErrorCode code)
+    {
+        await using TcpWorld world = TcpWorld.Start();
+        await using CoordinationClient writer = await world.ConnectAsync();
+        await using RawClient client = await RawClient.OpenAsync(world.Server.EndPoint);
+        await client.RequestAsync(1, new ExistsRequest("/"));
+        await client.ReadHeaderAsync();
+        await writer.CreateAsync("/a");
+        await client.RequestAsync(2, new GetDataRequest("/a"));
+        Zxid told = (await client.ReadHeaderAsync()).Zxid;
+        await writer.CreateAsync("/b");
+
+        await client.SendAsync(WithoutBody(xid: 3, operation));
+
+        Assert.Equal(new ReplyHeader(3, told, code), await client.ReadHeaderAsync());
+    }
+
+    [Fact]
+    public async Task A_refusal_before_the_first_answer_has_no_zxid()
+    {
+        await using TcpWorld world = TcpWorld.Start();
+        await using RawClient client = await RawClient.OpenAsync(world.Server.EndPoint);
+
+        await client.SendAsync(WithoutBody(xid: 1, (int)OpCode.GetData));
+
+        Assert.Equal(Zxid.None, (await client.ReadHeaderAsync()).Zxid);
+    }
+
+    private static byte[] WithoutBody(int xid, int operation)
+    {
+        byte[] frame = new byte[12];
+        BinaryPrimitives.WriteInt32BigEndian(frame, 8);
+        BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(4), xid);
+        BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(8), operation);
+        return frame;
+    }
+}

@@ -259,7 +259,9 @@ internal sealed class ServingState
     public void Enqueue(EnsembleConnection connection, in OutboundItem item)
     {
         Outbox outbox = connection.Outbox;
-        bool isTooMuch = outbox.Waiting >= Options.Limits.Undelivered
+
+        // Nothing may follow a dropped item. A later zxid would make the client re-arm its watches past that item.
+        bool isTooMuch = connection.IsOverrun || outbox.Waiting >= Options.Limits.Undelivered
             || (item.Body is WatchEvent && outbox.EventBytes > connection.MostWaitingBytes);
         if (isTooMuch && item.Body is not CloseReason)
         {

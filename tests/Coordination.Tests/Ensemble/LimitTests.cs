@@ -319,6 +319,27 @@ public class LimitTests
     }
 
     [Fact]
+    public void No_answer_follows_an_event_that_was_dropped_for_its_bytes()
+    {
+        var ensemble = new EnsembleUnderTest();
+        ClientUnderTest slow = ensemble.Connect();
+        ClientUnderTest writer = ensemble.Connect();
+        var set = new SetDataRequest("/" + new string('n', 60_000), default, -1);
+        writer.Create(set.Path.Value);
+        slow.Call(new AddWatchRequest(set.Path, AddWatchMode.Persistent));
+        slow.Sink.Forget();
+
+        for (int i = 0; i < 5_000; i++)
+            Assert.NotNull(writer.TryExecute<SetDataRequest, SetDataResponse>(set));
+        slow.Send(new ExistsRequest("/"));
+        ensemble.Time.RunPosted();
+
+        Assert.InRange(slow.Sink.Events.Count, 1, 4_999);
+        Assert.Empty(slow.Sink.Answers);
+        Assert.Equal(CloseReason.Disconnected, slow.Sink.Closed);
+    }
+
+    [Fact]
     public void A_connection_at_the_limit_of_what_waits_for_it_is_told_all_of_it()
     {
         var ensemble = new EnsembleUnderTest(options => options.Limits.Undelivered = 1_000);

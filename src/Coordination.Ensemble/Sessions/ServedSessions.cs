@@ -84,6 +84,8 @@ internal sealed class ServedSessions
             return;
         }
 
+        if (!_state.OrdersAtOnce)
+            HearReturning(request);
         if (!_state.OrdersAtOnce && _state.Log.IsBusy)
         {
             connection.Close(CloseReason.Unreachable); // Another server may have room.
@@ -297,6 +299,20 @@ internal sealed class ServedSessions
 
     private static bool SaysRemembered(bool isRemembered) =>
         isRemembered || PlantedBugs.IsOn(PlantedBugs.RetryIsDoneAgain);
+
+    /// <summary>
+    /// A returning client is alive, even if the log has no room to resume its session. It gets no answer here, so its
+    /// leases are not extended.
+    /// </summary>
+    private void HearReturning(in ConnectRequest request)
+    {
+        if (_sessions.TryGetValue(request.Session, out ServedSession? session) && !session.IsEnding
+            && _state.Tree.TryGetSession(request.Session, out SessionRecord? known)
+            && known.Password == request.Password)
+        {
+            _expiry.Renew(session);
+        }
+    }
 
     private void OnCreated(in CreateSessionRequest create, CreateSessionResponse made, EnsembleConnection? opener)
     {

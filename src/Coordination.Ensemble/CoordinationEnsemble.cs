@@ -215,15 +215,20 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
 
     /// <summary>
     /// For a log that does not order at once: a command or a sync has no place in the order, and will never have one.
-    /// The client is told that it did not happen (<see cref="ErrorCode.ThrottledOp"/>).
+    /// The client is told that it did not happen (<see cref="ErrorCode.ThrottledOp"/>). A third-party client may not
+    /// know that code, and is disconnected instead.
     /// </summary>
     /// <param name="origin">The object that the log was handed with it; null if nobody waits for it.</param>
     public void Refuse(object? origin) => Settle(origin, static (state, origin) =>
     {
-        if (origin is LoggedWrite { EndsSession: false } write)
+        if (origin is LoggedWrite { EndsSession: false, Connection: { RemembersAnswers: false } writing })
+            writing.Close(CloseReason.Disconnected);
+        else if (origin is LoggedWrite { EndsSession: false } write)
             write.Connection.Requests.OnDecided(write, new(state.Tree.LastZxid, ErrorCode.ThrottledOp, null));
         else if (origin is LoggedWrite { Connection: { Phase: ConnectionPhase.Open } closing })
             state.Sessions.EndSoon(closing);
+        else if (origin is EnsembleConnection { Phase: ConnectionPhase.Open, RemembersAnswers: false } thirdParty)
+            thirdParty.Close(CloseReason.Disconnected);
         else if (origin is EnsembleConnection { Phase: ConnectionPhase.Open } syncing)
             syncing.Requests.OnSynced(ErrorCode.ThrottledOp);
         else if (origin is EnsembleConnection opening)

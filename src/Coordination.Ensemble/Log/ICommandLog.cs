@@ -18,6 +18,7 @@ public interface ICommandLog
     /// <summary>
     /// For a log that does not order at once: whether it takes no commands now; false by default. The ensemble asks
     /// before each command. If so, it refuses the command with <see cref="ErrorCode.ThrottledOp"/>: it did not happen.
+    /// A third-party client is disconnected instead.
     /// </summary>
     bool IsBusy => false;
 

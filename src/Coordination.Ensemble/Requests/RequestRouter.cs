@@ -77,7 +77,10 @@ internal static class RequestRouter
         return isAnswered;
     }
 
-    /// <summary>Hands a write to a log that orders later; true if the log has no room for it.</summary>
+    /// <summary>
+    /// Hands a write to a log that orders later; true if it is refused, because the log has no room. A third-party
+    /// client is disconnected instead: the code of that refusal ends the connection thread of kazoo 2.8.
+    /// </summary>
     private static bool TryRefuse(
         EnsembleConnection connection, int xid, in Command command, out Answer<Response> answer)
     {
@@ -87,8 +90,10 @@ internal static class RequestRouter
         answer = isBusy ? new Answer<Response>(state.Tree.LastZxid, ErrorCode.ThrottledOp, null) : default;
         if (isBusy && endsSession)
             state.Sessions.EndSoon(connection);
+        else if (isBusy && !connection.RemembersAnswers)
+            connection.Close(CloseReason.Disconnected);
         if (isBusy)
-            return !endsSession;
+            return connection.Phase != ConnectionPhase.Closed;
         LoggedWrite write = connection.Requests.Await(xid, endsSession, RequestRules.SizeOf(command.Body));
         state.Log.TryOrder(command, write, out _, out _);
         return false;

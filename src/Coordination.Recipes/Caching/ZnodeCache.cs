@@ -186,7 +186,8 @@ public sealed partial class ZnodeCache : IAsyncDisposable
 
     private async ValueTask<Exception?> StepAsync(EventBatches events, CacheReads reads)
     {
-        while (reads.Count < (_fold.IsListing ? MostOpenListing : MostOpen) && _fold.Next(BatchSize) is { } batch)
+        int most = Math.Min(_fold.IsListing ? MostOpenListing : MostOpen, reads.Room);
+        while (reads.Count < most && _fold.Next(BatchSize) is { } batch)
             reads.Ask(batch);
         if (reads.Count == 0)
         {

@@ -124,8 +124,8 @@ internal sealed class CoreActor(
             Sync(--_lastChange, change);
         changes.Tick(core, parts.Peers);
         parts.Applier.Post(ApplierMessage.Tick.Instance);
-        if (core.Role == RaftRole.Leader)
-            parts.Sender.Post(default); // Ends transfers that have stopped.
+        if (parts.Sender.IsSending)
+            parts.Sender.Post(default); // Ends transfers that have stopped, also those of a former leader.
         if (_own.HasHandedOn && ++_ticksSinceCommit > _patience)
             BeginAgain();
         foreach (long number in _failedSyncs)

@@ -16,7 +16,7 @@ internal sealed class OwnCommands
     private int _first;
     private int _next;
     private long _handedOn; // The uncommitted bytes that a leader has.
-    private bool _isProbing;
+    private long _lastRepeated = long.MinValue; // Commands up to this number are taken one message at a time.
 
     /// <summary>Whether a leader has uncommitted commands.</summary>
     public bool HasHandedOn => _next > _first;
@@ -32,7 +32,8 @@ internal sealed class OwnCommands
     /// <returns>The commands; empty if there are none, or if the leader has enough.</returns>
     public ReadOnlyMemory<Proposal> Take(long mostBytes, long mostHandedOn = long.MaxValue)
     {
-        if (_next == _line.Count || _handedOn >= mostHandedOn || (_isProbing && HasHandedOn))
+        bool isRepeating = HasHandedOn && _line[_first].Token <= _lastRepeated;
+        if (_next == _line.Count || _handedOn >= mostHandedOn || isRepeating)
             return default;
         int end = _next;
         long bytes = 0;
@@ -47,13 +48,13 @@ internal sealed class OwnCommands
     }
 
     /// <summary>Notes that no leader has any of the commands.</summary>
-    public void TakeBackAll() => (_next, _handedOn, _isProbing) = (_first, 0, false);
+    public void TakeBackAll() => (_next, _handedOn, _lastRepeated) = (_first, 0, long.MinValue);
 
     /// <summary>
     /// Notes that the leader may lack any of the commands. The earlier copies may also still wait for a slow link. So
-    /// only one message is taken again, and the rest when a command is committed.
+    /// they are taken again one message at a time, each when the one before is committed.
     /// </summary>
-    public void Repeat() => (_next, _handedOn, _isProbing) = (_first, 0, true);
+    public void Repeat() => (_next, _handedOn, _lastRepeated) = (_first, 0, LastHandedOn);
 
     /// <summary>Removes uncommitted commands by their numbers. Call it only for commands that no leader has.</summary>
     public void Forget(HashSet<long> abandoned) => _line.RemoveAll(command => abandoned.Contains(command.Token));
@@ -74,7 +75,6 @@ internal sealed class OwnCommands
     {
         if (_first == _line.Count || _line[_first].Token != number)
             return;
-        _isProbing = false;
         if (HasHandedOn)
             _handedOn -= _line[_first].Payload.Length;
         _line[_first++] = default; // Frees the payload before the list is compacted.

@@ -41,6 +41,11 @@ internal sealed partial class SnapshotSender(
     // The number of transfers to a replica that have failed in a row, for any reason.
     private readonly Dictionary<byte, int> _failures = [];
 
+    private volatile bool _isSending;
+
+    /// <summary>Whether a transfer is running. Any thread may ask.</summary>
+    public bool IsSending => _isSending;
+
     protected override void On(List<SnapshotSenderMessage> messages)
     {
         foreach (SnapshotSenderMessage message in messages)
@@ -63,6 +68,8 @@ internal sealed partial class SnapshotSender(
             _late[peer] = Math.Min(late + 1, MostDoublings);
             GiveUp(peer, sending, $"the replica has not answered for {(long)patience.TotalSeconds} s");
         }
+
+        _isSending = _sendings.Count > 0;
     }
 
     private void Begin(byte peer, long term)

@@ -5,6 +5,7 @@ using Coordination.Tests.Ensemble;
 using Coordination.Tests.Transports.Raft.Storage;
 using Coordination.Transports;
 using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
@@ -206,6 +207,28 @@ public sealed class MissedSnapshotTests
             Assert.Equal(Enumerable.Range(1, done.Length).Select(xid => $"w{xid:D3}"), done);
         }
 
+        await world.StopAllAsync();
+    });
+
+    /// <summary>Otherwise it would keep the file open, and with it the room on the disk.</summary>
+    [Fact]
+    public Task A_former_leader_gives_up_one_that_it_was_sending() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await world.StopAsync(3);
+        await WriteAsync(simulation, world.Replicas[1], 200);
+        byte leader = world.Leader;
+        world.Network.Loses = static (_, message) => message is PeerMessage.SnapshotPart;
+        world.Start(3, 1, 2, 3);
+        while (!world.LogOf(leader).Lines.Any(line => line.Id == EventIds.SendsSnapshot))
+            await world.PassAsync(10);
+
+        foreach (byte other in world.Replicas.Keys)
+            world.Network.Cut(other, leader);
+        await world.PassAsync(5_000);
+
+        Assert.Contains(world.LogOf(leader).Lines, line => line.Id == EventIds.SendingStopped);
         await world.StopAllAsync();
     });
 

@@ -38,6 +38,12 @@ internal sealed partial class PeriodicCleanup
         public static partial void TooMany(ILogger logger, string what, int max, long refused);
 
         [LoggerMessage(
+            EventIds.Overloaded,
+            LogLevel.Warning,
+            "Ensemble {Ensemble} gets more writes than its log can take. Clients disconnected: {Disconnected}.")]
+        public static partial void Overloaded(ILogger logger, string ensemble, long disconnected);
+
+        [LoggerMessage(
             EventIds.Reaped,
             LogLevel.Debug,
             "Ensemble {Ensemble} proposed to delete {Znodes} empty containers and expired znodes.")]

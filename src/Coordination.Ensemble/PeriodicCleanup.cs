@@ -68,6 +68,7 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
         _quotas.Clear();
         _refusals.Clear();
         bool wasPaused;
+        long writers;
         lock (_state.Gate)
         {
             wasPaused = _state.Sessions.Tick(_time.GetTimestamp(), _due);
@@ -76,6 +77,7 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
             while (_state.Tree.TryTakeQuotaWarning(out QuotaWarning warning))
                 _quotas.Add(warning);
             _state.Refusals.TakeDue(_refusals);
+            writers = _state.Refusals.TakeDueWriters();
         }
 
         TellFailure();
@@ -85,6 +87,8 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
             Say(warning);
         foreach ((string what, int most, long count) in _refusals)
             Log.TooMany(_logger, what, most, count);
+        if (writers > 0)
+            Log.Overloaded(_logger, _state.Options.Name, writers);
         foreach (ServedSession[] batch in _due.Chunk(CoordinationEnsemble.LargestBatch))
             Expire(batch);
     }

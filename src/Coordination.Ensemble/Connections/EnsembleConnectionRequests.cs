@@ -24,6 +24,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     private int _unanswered;
     private int _writesInLog;
     private long _pendingBytes;
+    private long _overdrawnBytes; // Of the answers made without room, beyond what they have reserved.
     private bool _isBarred;
     private PendingSyncs _syncs;
 
@@ -197,12 +198,20 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         AnswerPending();
     }
 
-    // A read cannot wait for room while a later write is in the log, because it would see that write.
+    // A read cannot wait for room while a later write is in the log, because it would see that write. If such lists
+    // have grown far beyond what they have reserved, only closing the connection limits their memory.
     private void AnswerPending()
     {
         while ((HasRoomForAnswers || _writesInLog > 0)
             && _pending is not null && _pending.TryPeek(out PendingRequest? next) && next.IsReady)
         {
+            _overdrawnBytes = HasRoomForAnswers ? 0 : _overdrawnBytes + next.MeasureGrowth(connection);
+            if (_overdrawnBytes > connection.MostWaitingBytes)
+            {
+                connection.Close(CloseReason.Disconnected);
+                return;
+            }
+
             _pending.Dequeue();
             _pendingBytes -= next.Bytes;
             next.Answer(this);

@@ -14,6 +14,19 @@ internal sealed class Refusals(TimeProvider time)
 
     private readonly RareLine _line = new(time, RareLine.Usual);
     private readonly Dictionary<(string What, UInt128? Address), (int Most, long Count)> _refused = [];
+    private readonly RareLine _writersLine = new(time, RareLine.Usual);
+    private long _writers;
+
+    /// <summary>Counts a third-party client that was disconnected, because the log had no room for its write.</summary>
+    public void AddWriter() => _writers++;
+
+    /// <summary>Takes the number of these clients if it is to be logged now; otherwise returns 0.</summary>
+    public long TakeDueWriters()
+    {
+        long due = _writers > 0 && _writersLine.IsDue(out _) ? _writers : 0;
+        _writers -= due;
+        return due;
+    }
 
     /// <summary>Counts a client that was refused at the limit of sessions.</summary>
     public void AddSession(int most) => Add(("sessions", null), most);

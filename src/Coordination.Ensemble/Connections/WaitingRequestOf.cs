@@ -1,3 +1,4 @@
+using Coordination.Ensemble.Requests;
 using Coordination.Requests;
 using Coordination.Transports;
 
@@ -8,6 +9,9 @@ internal sealed class WaitingRequest<T>(RequestHeader header, T request) : Waiti
     where T : struct, IRequest
 {
     public override void Take(EnsembleConnectionRequests requests) => requests.Take(header, request);
+
+    public override long MeasureGrowth(EnsembleConnection connection) =>
+        Math.Max(0, LongAnswer.Expect(connection, request) - Bytes);
 
     public override void Answer(EnsembleConnectionRequests requests) => requests.AnswerInTurn(header, request);
 }

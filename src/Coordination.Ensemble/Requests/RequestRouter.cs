@@ -91,12 +91,18 @@ internal static class RequestRouter
         if (isBusy && endsSession)
             state.Sessions.EndSoon(connection);
         else if (isBusy && !connection.RemembersAnswers)
-            connection.Close(CloseReason.Disconnected);
+            SendAway(connection);
         if (isBusy)
             return connection.Phase != ConnectionPhase.Closed;
         LoggedWrite write = connection.Requests.Await(xid, endsSession, RequestRules.SizeOf(command.Body));
         state.Log.TryOrder(command, write, out _, out _);
         return false;
+    }
+
+    private static void SendAway(EnsembleConnection writer)
+    {
+        writer.State.Refusals.AddWriter();
+        writer.Close(CloseReason.Disconnected);
     }
 
     private static bool IsAllowed<T>(RequestRules rules, Identities caller, in T request)

@@ -75,6 +75,20 @@ public sealed class LongAnswersBehindLogTests
     }
 
     [Fact]
+    public void If_their_answers_have_grown_far_beyond_what_may_wait_the_connection_is_closed()
+    {
+        _client.Send(Create("/later") with { Data = new byte[Large] });
+        for (int i = 0; i < 3 * TooMany; i++)
+            _client.Send(new MultiReadRequest([new GetDataRequest("/later")]));
+        _client.Send(Create("/last"));
+
+        Commit();
+
+        Assert.Equal("Disconnected", _client.Sink.Told[^1]);
+        Assert.InRange(_client.Sink.Answers.Count, TooMany, 2 * TooMany);
+    }
+
+    [Fact]
     public void Short_lists_do_not_keep_writes_from_the_log()
     {
         for (int i = 0; i < 100; i++)

@@ -6,13 +6,15 @@ namespace Coordination.Tests.Ensemble;
 /// <summary>A log without room never answers a third-party client with ThrottledOp: kazoo does not know it.</summary>
 public sealed class ThirdPartyOverloadTests
 {
+    private readonly RecordingLogger _logger = new();
     private readonly EnsembleUnderTest _ensemble;
     private readonly ClientUnderTest _client;
     private DelayedLog? _made;
 
     public ThirdPartyOverloadTests()
     {
-        _ensemble = new EnsembleUnderTest(log: time => _made = new DelayedLog(time));
+        _ensemble = new EnsembleUnderTest(
+            options => options.LoggerFactory = _logger, time => _made = new DelayedLog(time));
         _client = _ensemble.Connect(origin: new ConnectionOrigin { RemembersAnswers = false });
         Log.Commit(Ensemble);
         _client.Sink.Forget();
@@ -39,6 +41,20 @@ public sealed class ThirdPartyOverloadTests
         again.Call(new ExistsRequest("/b"));
         again.Call(new ExistsRequest("/c"));
         Assert.Equal(["connected", "1 Ok", "2 NoNode", "3 NoNode"], again.Sink.Told);
+    }
+
+    [Fact]
+    public void The_log_says_how_many_writers_were_disconnected()
+    {
+        Log.IsBusy = true;
+        _client.Send(Create("/a"));
+
+        _ensemble.Pass(1_000);
+
+        Assert.EndsWith(
+            "Clients disconnected: 1.",
+            Assert.Single(_logger.Lines, line => line.Id == EventIds.Overloaded).Text,
+            StringComparison.Ordinal);
     }
 
     [Fact]

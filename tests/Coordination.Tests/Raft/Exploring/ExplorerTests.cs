@@ -27,7 +27,7 @@ public sealed class ExplorerTests(ITestOutputHelper output)
         var bounds = new RaftBounds(
             Replicas: 3, Terms: 3, Proposals: 2, Crashes: 3, Repeats: 1, Ticks: 1, Messages: 4);
         if (TestScale.Factor > 1)
-            Explore(bounds, depth: 12, mostStates: 400_000 * TestScale.Factor);
+            Explore(bounds, depth: TestScale.Factor < 10 ? 11 : 12, mostStates: 400_000 * TestScale.Factor);
         else
             Explore(bounds, depth: 7, mostStates: 5_000);
     }

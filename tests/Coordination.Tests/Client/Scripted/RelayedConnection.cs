@@ -32,7 +32,7 @@ internal abstract class RelayedConnection : ITransportConnection, IConnectionSin
     public abstract void Send<T>(in RequestHeader header, in T request)
         where T : struct, IRequest;
 
-    public bool TryProveAlive() => Inner.TryProveAlive();
+    public virtual bool TryProveAlive() => Inner.TryProveAlive();
 
     public void Pump() => Inner.Pump();
 

@@ -21,20 +21,8 @@ public sealed class LaggingReplicaTests
             await first.CreateAsync("/first", mode: CreateMode.Ephemeral);
             await second.CreateAsync("/second", mode: CreateMode.Ephemeral);
             world.Applying = id => simulation.TimeProvider.Work(TimeSpan.FromMilliseconds(id == slow ? 200 : 0));
-            for (int i = 0; i < 50; i++)
-            {
-                await first.SetAsync("/first", default);
-                await world.PassAsync(40);
-            }
-
-            foreach (byte other in others)
-            {
-                world.Network.Cut(slow, other);
-                world.Network.Break(other, slow); // So they elect another leader at once.
-            }
-
-            await world.PassAsync(400);
-            world.Network.Heal();
+            await WriteForTwoSecondsAsync(world, first);
+            await DeposeAsync(world, slow, others);
             await world.PassAsync(15_000);
 
             Assert.NotEqual(slow, world.Leader);
@@ -76,4 +64,25 @@ public sealed class LaggingReplicaTests
 
         await world.StopAllAsync();
     });
+
+    private static async Task WriteForTwoSecondsAsync(MemberWorld world, CoordinationClient client)
+    {
+        for (int i = 0; i < 50; i++)
+        {
+            await client.SetAsync("/first", default);
+            await world.PassAsync(40);
+        }
+    }
+
+    private static async Task DeposeAsync(MemberWorld world, byte leader, byte[] others)
+    {
+        foreach (byte other in others)
+        {
+            world.Network.Cut(leader, other);
+            world.Network.Break(other, leader); // So they elect another leader at once.
+        }
+
+        await world.PassAsync(400);
+        world.Network.Heal();
+    }
 }

@@ -6,7 +6,7 @@ namespace Coordination.Transports.Raft.Peers;
 
 /// <summary>
 /// Two replicas authenticate each other before anything else is read. The dialling replica sends its hello:
-/// <c>"COORPEER" | version u16 = 1 | features u16 | from u8 | to u8 | own port u16 | incarnation 16 | cluster 16 |
+/// <c>"COORPEER" | version u16 = 1 | tick ms u16 | from u8 | to u8 | own port u16 | incarnation 16 | cluster 16 |
 /// nonce 32</c>. The other one answers with its own hello and a proof. Then the dialling replica sends its proof. A
 /// proof is the HMAC-SHA256 of the sender's hello and then the other one, under the shared secret. Each hello has a new
 /// nonce, so no proof can be used again. Without a secret the key is empty.
@@ -17,6 +17,7 @@ internal static class PeerHandshake
     private const byte TlsHandshakeRecord = 22; // RFC 8446 §5.1
     private const ushort Version = 1;
     private const int GuidBytes = 16;
+    private const int TickAt = 10;
     private const int FromAt = 12;
     private const int ToAt = 13;
     private const int PortAt = 14;
@@ -28,7 +29,7 @@ internal static class PeerHandshake
 
     /// <summary>Authenticates the dialled replica.</summary>
     /// <exception cref="IOException">
-    /// The other side is not the expected replica, or does not know the secret.
+    /// The other side is not the expected replica, has another tick, or does not know the secret.
     /// </exception>
     public static void Dial(Stream stream, PeerHello self, byte to, ReadOnlySpan<byte> secret)
     {
@@ -44,12 +45,13 @@ internal static class PeerHandshake
             throw new IOException($"replica {other[FromAt]} answers there instead of replica {to}");
         Require(answer[HelloBytes..], Prove(secret, other, own));
         stream.Write(Prove(secret, own, other));
-        RequireCluster(self.Replica, Read(other).Replica);
+        RequireAlike(self, Read(other));
     }
 
     /// <summary>Authenticates a replica that has dialled, and returns its hello.</summary>
     /// <exception cref="IOException">
-    /// The other side is not a replica, wants another replica, belongs to another cluster, or does not know the secret.
+    /// The other side is not a replica, wants another replica, belongs to another cluster, has another tick, or does
+    /// not know the secret.
     /// </exception>
     public static PeerHello Accept(Stream stream, PeerHello self, ReadOnlySpan<byte> secret)
     {
@@ -70,7 +72,7 @@ internal static class PeerHandshake
         stream.ReceiveAll(proof);
         Require(proof, Prove(secret, other, own));
         PeerHello hello = Read(other);
-        RequireCluster(self.Replica, hello.Replica);
+        RequireAlike(self, hello);
         return hello;
     }
 
@@ -79,6 +81,7 @@ internal static class PeerHandshake
         hello.Clear();
         BinaryPrimitives.WriteUInt64LittleEndian(hello, Magic);
         BinaryPrimitives.WriteUInt16LittleEndian(hello[8..], Version);
+        BinaryPrimitives.WriteUInt16LittleEndian(hello[TickAt..], self.TickMs);
         (hello[FromAt], hello[ToAt]) = (self.Replica.ReplicaId, to);
         BinaryPrimitives.WriteUInt16LittleEndian(hello[PortAt..], self.Port);
         self.Replica.Incarnation.TryWriteBytes(hello[IncarnationAt..]);
@@ -91,7 +94,8 @@ internal static class PeerHandshake
             hello[FromAt],
             new Guid(hello.Slice(IncarnationAt, GuidBytes)),
             new Guid(hello.Slice(ClusterAt, GuidBytes))),
-        BinaryPrimitives.ReadUInt16LittleEndian(hello[PortAt..]));
+        BinaryPrimitives.ReadUInt16LittleEndian(hello[PortAt..]),
+        BinaryPrimitives.ReadUInt16LittleEndian(hello[TickAt..]));
 
     private static void Check(ReadOnlySpan<byte> hello)
     {
@@ -104,10 +108,18 @@ internal static class PeerHandshake
             throw new IOException($"it uses protocol version {version}, but this replica uses {Version}");
     }
 
-    private static void RequireCluster(ReplicaIdentity self, ReplicaIdentity other)
+    private static void RequireAlike(PeerHello self, PeerHello other)
     {
-        if (self.HasJoined && other.HasJoined && self.ClusterId != other.ClusterId)
-            throw new OtherClusterException($"replica {other.ReplicaId} there belongs to another cluster");
+        byte id = other.Replica.ReplicaId;
+        if (self.Replica.HasJoined && other.Replica.HasJoined && self.Replica.ClusterId != other.Replica.ClusterId)
+            throw new OtherClusterException($"replica {id} there belongs to another cluster");
+
+        // A replica serves for some of its own ticks after it is cut off. The leader waits for that by its own ticks.
+        if (other.TickMs != 0 && other.TickMs != self.TickMs)
+        {
+            throw new IOException($"replica {id} has a tick of {other.TickMs} ms, but replica "
+                + $"{self.Replica.ReplicaId} has {self.TickMs} ms, and all members need the same");
+        }
     }
 
     /// <summary>Computes the proof of the replica that has sent <paramref name="own"/>.</summary>

@@ -72,7 +72,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     {
         IPEndPoint own = OwnAddress(security, address);
         _links = new PeerLinks(
-            () => new PeerHello(identity(), (ushort)own.Port),
+            () => new PeerHello(identity(), (ushort)own.Port, (ushort)options.Tick.TotalMilliseconds),
             receiver,
             OnDialled,
             security,

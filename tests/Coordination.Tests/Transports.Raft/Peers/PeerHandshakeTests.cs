@@ -67,6 +67,17 @@ public sealed class PeerHandshakeTests
         Assert.Equal(HMACSHA256.HashData(Secret, (byte[])[.. answer[..80], .. dialled]), answer[80..]);
     }
 
+    [Fact]
+    public void The_tick_follows_the_version()
+    {
+        using var wire = new MemoryStream();
+
+        Assert.Throws<EndOfStreamException>(() =>
+            PeerHandshake.Dial(wire, HelloOf(1, OneCluster) with { TickMs = 50 }, to: 2, Secret));
+
+        Assert.Equal("0100" + "3200", Convert.ToHexStringLower(wire.ToArray().AsSpan(8, 4)));
+    }
+
     /// <summary>Replica 1 dials replica 2; returns what each side complains of.</summary>
     private static async Task<(string? Dialler, string? Listener)> ShakeAsync(
         byte to, byte[] own, byte[] other, Guid? otherCluster = null)

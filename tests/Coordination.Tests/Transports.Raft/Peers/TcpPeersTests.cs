@@ -207,6 +207,23 @@ public sealed class TcpPeersTests
         }
     }
 
+    /// <summary>The one with the longer tick would still serve sessions that the other one has ended.</summary>
+    [Fact]
+    public async Task A_replica_with_another_tick_is_refused()
+    {
+        var refused = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var log = new RecordingLogger { Told = id => _ = id == EventIds.PeerRefused && refused.TrySetResult() };
+        var heard = new Messages();
+        await using TcpPeers first = Start(1, new Messages(), tickMs: 1_000);
+        await using TcpPeers second = Start(2, heard, log: log);
+
+        first.Send(2, new PeerMessage.Ping(1, 0, 1, true));
+
+        Assert.Same(refused.Task, await Task.WhenAny(refused.Task, heard.First));
+        string said = log.Lines.First(line => line.Id == EventIds.PeerRefused).Text;
+        Assert.Contains("replica 1 has a tick of 1000 ms, but replica 2 has 50 ms", said, StringComparison.Ordinal);
+    }
+
     /// <summary>Greets a replica until it has heard something, and returns that.</summary>
     private async Task<PeerMessage> GreetAsync(TcpPeers from, Messages lost, byte to, Messages heard)
     {
@@ -229,7 +246,8 @@ public sealed class TcpPeersTests
         Func<byte, string?>? find = null,
         ILogger? log = null,
         Guid cluster = default,
-        bool isFixed = false)
+        bool isFixed = false,
+        int tickMs = 50)
     {
         var options = new RaftReplicaOptions
         {
@@ -237,6 +255,7 @@ public sealed class TcpPeersTests
             Peers = other is null ? _members : [_members[0], new RaftPeer(2, other)],
             FindAddress = find,
             FixedPeers = isFixed,
+            Tick = TimeSpan.FromMilliseconds(tickMs),
             TimeProvider = _time,
         };
         // The handshake goes by real time, and these tests do not repeat a message that a slow machine has lost.

@@ -30,7 +30,10 @@ public static class RaftBuilderExtensions
         {
             own.LoggerFactory = services.GetService<ILoggerFactory>() ?? own.LoggerFactory;
             own.Name = name.Length > 0 ? name : own.Name;
-            own.TimeProvider = services.GetService<TimeProvider>() ?? own.TimeProvider;
+
+            // The default clock also counts the time that the machine sleeps, which the system clock does not.
+            if (services.GetService<TimeProvider>() is { } clock && clock != TimeProvider.System)
+                own.TimeProvider = clock;
         });
         options.Configure(configure);
 

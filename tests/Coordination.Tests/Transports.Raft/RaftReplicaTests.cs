@@ -109,6 +109,21 @@ public sealed class RaftReplicaTests : IDisposable
         Assert.Equal(5, after.Ensemble.ZnodeCount);
     }
 
+    /// <summary>That clock stands still while the machine sleeps, and the replica would serve on afterwards.</summary>
+    [Fact]
+    public void It_does_not_take_the_system_clock_from_its_host()
+    {
+        HostApplicationBuilder builder = Host.CreateApplicationBuilder();
+        builder.Services.AddSingleton(TimeProvider.System);
+        builder.AddCoordination(c => c.UseRaft(o => o.Directory = _directory));
+        using IHost host = builder.Build();
+
+        RaftReplicaOptions options = host.Services.GetRequiredService<IOptions<RaftReplicaOptions>>().Value;
+
+        Assert.Equal(_directory, options.Directory);
+        Assert.Same(CoordinationTime.Default, options.TimeProvider);
+    }
+
     [Fact]
     public async Task Mntr_says_how_far_the_log_is_committed_and_applied()
     {

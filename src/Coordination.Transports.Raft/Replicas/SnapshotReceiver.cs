@@ -100,7 +100,7 @@ internal sealed partial class SnapshotReceiver(
         GiveUp("the leader has begun another one");
         (_sender, _position, _bytes) = (peer, first.Position, first.Length);
         Log.Receives(logger, _position.Index, peer, _bytes);
-        _file = files.Create(_position);
+        _file = files.Create(_position, isReceived: true);
     }
 
     /// <summary>Ends any transfer.</summary>

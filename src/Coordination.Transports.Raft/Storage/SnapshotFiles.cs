@@ -30,10 +30,12 @@ internal sealed class SnapshotFiles(IStorage storage)
     ];
 
     /// <summary>Begins a snapshot. It exists when it is committed.</summary>
-    public SnapshotFileWriter Create(LogPosition position)
+    /// <param name="position">Its last entry.</param>
+    /// <param name="isReceived">Whether the leader sends it. This replica may take the same one meanwhile.</param>
+    public SnapshotFileWriter Create(LogPosition position, bool isReceived = false)
     {
         string name = NameOf(position);
-        string unfinished = name[..^Extension.Length] + UnfinishedExtension;
+        string unfinished = name[..^Extension.Length] + (isReceived ? ".received" : "") + UnfinishedExtension;
         return new SnapshotFileWriter(storage, Directory, unfinished, name)
         {
             Committed = () => _passedOver.TryRemove(position, out _), // It may replace one that was passed over.

@@ -23,6 +23,21 @@ public sealed class SnapshotFilesTests
     }
 
     [Fact]
+    public void One_may_be_taken_and_received_at_the_same_time()
+    {
+        var files = new SnapshotFiles(_disk);
+        using SnapshotFileWriter taken = files.Create(Three);
+        taken.Write("the whole "u8);
+        using (SnapshotFileWriter received = files.Create(Three, isReceived: true))
+            received.Write("broken"u8);
+
+        taken.Write("tree"u8);
+        taken.Commit();
+
+        Assert.Equal("the whole tree"u8.ToArray(), Assert.Single(_disk.Files).Value.Bytes.ToArray());
+    }
+
+    [Fact]
     public void In_place_of_a_damaged_one_an_older_is_loaded_and_that_is_said()
     {
         (SnapshotFiles files, RecoveredLog log) = Fill(Three, Six, Nine);

@@ -62,10 +62,10 @@ public sealed partial class CoordinationEnsemble
         Change(state => state.Sessions.HeardElsewhere = patience);
 
     /// <summary>See <see cref="ServedSessions.LetGo"/>.</summary>
-    internal void LetGo(List<AttachSessionRequest> moved) => Change(state =>
+    internal void LetGo(List<(AttachSessionRequest Attach, Zxid Zxid)> moved) => Change(state =>
     {
-        foreach (AttachSessionRequest attach in moved)
-            state.Sessions.LetGo(attach);
+        foreach ((AttachSessionRequest attach, Zxid zxid) in moved)
+            state.Sessions.LetGo(attach, zxid);
     });
 
     /// <summary>Serves clients, if it may and does not yet. Each session counts as heard now.</summary>

@@ -27,9 +27,9 @@ internal sealed class ServedSessions
     private readonly SessionExpiry _expiry;
     private long _readers;
 
-    // Sessions that move to other replicas by commands that are committed but not applied here yet; and how many such
-    // commands there are.
-    private readonly Dictionary<SessionId, int> _leaving = [];
+    // Sessions that move to other replicas by commands that are committed but not applied here yet, with the zxid of
+    // the last such command. The tree may not have the session yet, so it cannot say which password is right.
+    private readonly Dictionary<(SessionId Session, SessionPassword Password), Zxid> _leaving = [];
 
     public ServedSessions(ServingState state)
     {
@@ -141,8 +141,9 @@ internal sealed class ServedSessions
     /// <param name="opener">The connection that waits for it; null if there is none here.</param>
     public void OnApplied(in Command command, in Answer<Response> answer, EnsembleConnection? opener)
     {
-        if (_leaving.Count > 0 && command.Body is AttachSessionRequest moved && moved.Replica != _state.Options.Replica)
-            Leave(moved.Session, answer.Code);
+        if (_leaving.Count > 0 && command.Body is AttachSessionRequest moved
+            && _leaving.TryGetValue((moved.Session, moved.Password), out Zxid last) && last == command.Zxid)
+            _leaving.Remove((moved.Session, moved.Password));
         switch (command.Body)
         {
             case CreateSessionRequest create when answer.Body is CreateSessionResponse made:
@@ -172,7 +173,12 @@ internal sealed class ServedSessions
     /// </summary>
     public void RestoreAll()
     {
-        _leaving.Clear();
+        foreach (((SessionId, SessionPassword) moved, Zxid zxid) in _leaving)
+        {
+            if (zxid <= _state.Tree.LastZxid)
+                _leaving.Remove(moved);
+        }
+
         foreach (SessionId id in _sessions.Keys.ToArray())
             End(id, CloseReason.Disconnected);
         foreach (SessionRecord session in _state.Tree.Sessions)
@@ -247,12 +253,11 @@ internal sealed class ServedSessions
     /// A session moves to another replica by a command that is committed but not applied yet. Its client is
     /// disconnected, and none is served until the command is applied. With the wrong password it moves nothing.
     /// </summary>
-    public void LetGo(in AttachSessionRequest attach)
+    public void LetGo(in AttachSessionRequest attach, Zxid zxid)
     {
-        if (!_state.Tree.TryGetSession(attach.Session, out SessionRecord? known) || known.Password != attach.Password)
-            return;
-        _leaving[attach.Session] = _leaving.GetValueOrDefault(attach.Session) + 1;
-        if (_sessions.TryGetValue(attach.Session, out ServedSession? session))
+        _leaving[(attach.Session, attach.Password)] = zxid;
+        if (_sessions.TryGetValue(attach.Session, out ServedSession? session)
+            && _state.Tree.TryGetSession(attach.Session, out SessionRecord? known) && known.Password == attach.Password)
             session.Connection?.Close(CloseReason.Disconnected);
     }
 
@@ -342,20 +347,10 @@ internal sealed class ServedSessions
         session.Attach = attached.Attach;
         session.IsEnding = false;
         _expiry.Renew(session);
-        if (_leaving.ContainsKey(attach.Session))
+        if (_leaving.ContainsKey((attach.Session, attach.Password)))
             opener?.Close(CloseReason.Disconnected);
         else if (opener is { Phase: ConnectionPhase.Connecting })
             opener.OnOpened(session, attach.Password, SaysRemembered(attached.RemembersAnswers));
-    }
-
-    /// <summary>A command that moves a session away is applied.</summary>
-    private void Leave(SessionId id, ErrorCode code)
-    {
-        int left = _leaving.GetValueOrDefault(id) - 1;
-        if (code == ErrorCode.Ok && left > 0)
-            _leaving[id] = left;
-        else if (code == ErrorCode.Ok || !_state.Tree.TryGetSession(id, out _))
-            _leaving.Remove(id);
     }
 
     /// <remarks>

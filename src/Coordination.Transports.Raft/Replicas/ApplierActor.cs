@@ -66,6 +66,9 @@ internal sealed class ApplierActor(
         return last;
     }
 
+    /// <summary>The zxid that the command of an entry gets. Any thread may call this.</summary>
+    public Zxid ZxidAt(long index) => _origin.ZxidAt(index);
+
     /// <summary>Notes a new role of the core. Only the core's thread may call this.</summary>
     public void Follow(ApplierMessage.Led led)
     {

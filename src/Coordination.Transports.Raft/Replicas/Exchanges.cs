@@ -45,9 +45,10 @@ internal sealed class Exchanges(
     // The last index seen at each tick, back to the longest lag.
     private readonly Queue<(long At, long Seen)> _history = new();
 
-    private readonly List<AttachSessionRequest> _moved = [];
+    private readonly List<(AttachSessionRequest Attach, Zxid Zxid)> _moved = [];
     private long _seen;
     private long _leastApplied;
+    private long _servesUntil; // 0 before the first proof.
 
     private long Now => Math.Max(1, time.GetTimestamp());
 
@@ -131,11 +132,11 @@ internal sealed class Exchanges(
     public void OnInstalled(long index) => _seen = _leastApplied = index;
 
     /// <summary>Notes that an entry is committed. It may move a session to another replica.</summary>
-    public void OnCommitted(Entry entry, in EntryOrigin origin)
+    public void OnCommitted(Entry entry, in EntryOrigin origin, Zxid zxid)
     {
         if (origin.Replica != self && origin.Replica != 0
             && CommandCodec.TryReadAttach(entry.Payload[EntryOrigin.Length..], out AttachSessionRequest attach))
-            _moved.Add(attach);
+            _moved.Add((attach, zxid));
         _seen = entry.Index;
     }
 
@@ -165,7 +166,22 @@ internal sealed class Exchanges(
         if (Applied() < _leastApplied)
             return;
         while (_awaited.TryPeek(out (long ProvenAt, long Commit) next) && next.Commit <= _seen)
-            ensemble.ServeUntil(_awaited.Dequeue().ProvenAt + _patience);
+            ServeUntil(_awaited.Dequeue().ProvenAt + _patience);
+    }
+
+    /// <summary>
+    /// After a long time without a proof, the leader may have ended this replica's sessions. So their clients must
+    /// connect again, even if they were idle and no call has found the replica unproven.
+    /// </summary>
+    private void ServeUntil(long timestamp)
+    {
+        if (_servesUntil != 0 && Now - _servesUntil > _patience && !ensemble.IsSuspended)
+        {
+            ActorThread.HandOn(); // The ensemble may be busy.
+            ensemble.Suspend();
+        }
+
+        ensemble.ServeUntil(_servesUntil = timestamp);
     }
 
     /// <summary>

@@ -1,6 +1,7 @@
 using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Testing.Contracts;
+using Coordination.Tests.Ensemble;
 using Coordination.Transports;
 using Coordination.Transports.Raft.Peers;
 
@@ -66,6 +67,33 @@ public sealed class CutOffReplicaTests
         await world.PassAsync(1);
 
         Assert.Equal((CloseReason.Disconnected, CloseReason.Disconnected), (sink.Closed, idle.Closed));
+        await world.StopAllAsync();
+    });
+
+    /// <summary>No call has found it unconfirmed meanwhile, and it has not applied the end of the session.</summary>
+    [Fact]
+    public Task When_it_is_confirmed_again_it_proves_no_session_that_has_ended() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte leader = world.Leader;
+        byte served = (byte)(leader % 3 + 1);
+
+        // So its own replica does not end the session, as after a pause of the process.
+        using ITransportConnection idle = world.TransportOf(served).Open(new RecordingSink { HasUnread = true });
+        idle.Connect(new ConnectRequest(SessionId.None, default, 4_000, Zxid.None, AcceptsReadOnly: false));
+        await world.PassAsync(100);
+        Assert.True(idle.TryProveAlive());
+        world.Network.Cut(served, leader);
+        world.Applying = id => simulation.TimeProvider.Work(TimeSpan.FromSeconds(id == served ? 5 : 0));
+        while (world.Replicas[leader].Ensemble.SessionCount > 0)
+            await world.PassAsync(100);
+
+        world.Network.Heal();
+        await world.PassAsync(500);
+
+        Assert.False(idle.TryProveAlive());
         await world.StopAllAsync();
     });
 

@@ -1,0 +1,51 @@
+using Coordination.Transports;
+using Coordination.Tree.Commands;
+
+namespace Coordination.Tests.Ensemble;
+
+/// <summary>A move to another replica is committed, and this one has not even applied the session's start.</summary>
+public sealed class LeavingSessionTests
+{
+    private readonly EnsembleUnderTest _ensemble;
+    private readonly ClientUnderTest _known; // Of an ensemble that is further, and gives the same ids and passwords.
+    private readonly ClientUnderTest _returning;
+    private DelayedLog? _made;
+
+    public LeavingSessionTests()
+    {
+        var further = new EnsembleUnderTest(log: time => _made = new DelayedLog(time));
+        _known = further.Connect();
+        Log.Commit(further.Ensemble);
+
+        _ensemble = new EnsembleUnderTest(log: time => _made = new DelayedLog(time));
+        _ensemble.Connect();
+        _returning = _ensemble.Reconnect(_known);
+    }
+
+    private DelayedLog Log => _made!; // Not null: made by the constructor.
+
+    [Fact]
+    public void Its_client_is_not_served_here_until_the_move_is_applied()
+    {
+        var move = new AttachSessionRequest(_known.Session, _known.Password, Replica: 3);
+        _ensemble.Ensemble.LetGo([(move, new Zxid(3))]);
+
+        Log.Commit(_ensemble.Ensemble);
+        Assert.Equal([nameof(CloseReason.Disconnected)], _returning.Sink.Told);
+
+        Log.TryOrder(Coordination.Ensemble.ServingState.CommandOf(move), origin: null, out _, out _);
+        ClientUnderTest later = _ensemble.Reconnect(_known);
+        Log.Commit(_ensemble.Ensemble);
+        Assert.Equal(["connected"], later.Sink.Told);
+    }
+
+    [Fact]
+    public void A_move_with_the_wrong_password_keeps_nobody_out()
+    {
+        _ensemble.Ensemble.LetGo([(new AttachSessionRequest(_known.Session, default, Replica: 3), new Zxid(3))]);
+
+        Log.Commit(_ensemble.Ensemble);
+
+        Assert.Equal(["connected"], _returning.Sink.Told);
+    }
+}

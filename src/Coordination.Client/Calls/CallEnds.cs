@@ -55,6 +55,17 @@ internal static class CallEnds
         GivenUp(
             code, isWrite && !failure.IsRefusal && (failure.WasSent || wasSentBefore), path, failure.Reason);
 
+    /// <summary>
+    /// The error of a change of members that was sent again and refused; null for any other answer. No server remembers
+    /// the answer to such a change, so the first attempt may have happened, and be the reason for the refusal.
+    /// </summary>
+    public static Exception? OfRepeatedChange(OpCode opCode, ErrorCode code, ZPath? path) =>
+        opCode == OpCode.Reconfig
+        && code is ErrorCode.BadVersion or ErrorCode.BadArguments or ErrorCode.NewConfigNoQuorum
+            ? OutcomeUnknownException.Because(
+                ErrorCode.ConnectionLoss, path, $"its first answer was lost, and it was then refused with {code}")
+            : null;
+
     /// <summary>The error of a request that changes no znode.</summary>
     /// <param name="answer">The ensemble's answer, which is an error.</param>
     /// <param name="path">The path of the request, as the client sees it; null for none.</param>

@@ -146,6 +146,12 @@ internal sealed class UserCall<T, R, TOut> : Call, IValueTaskSource<TOut>, IThre
 
     private Exception? Project(out TOut result)
     {
+        if (WasSentBefore && CallEnds.OfRepeatedChange(OpCode, _answer.Code, _path) is { } unknown)
+        {
+            result = default!; // Not used, because there is an error.
+            return unknown;
+        }
+
         if (_answer.Body is CallFailure failure)
         {
             result = default!; // Not used, because there is an error.

@@ -115,7 +115,7 @@ internal static class PeerHandshake
             throw new OtherClusterException($"replica {id} there belongs to another cluster");
 
         // A replica serves for some of its own ticks after it is cut off. The leader waits for that by its own ticks.
-        if (other.TickMs != 0 && other.TickMs != self.TickMs)
+        if (self.TickMs != 0 && other.TickMs != 0 && other.TickMs != self.TickMs)
         {
             throw new IOException($"replica {id} has a tick of {other.TickMs} ms, but replica "
                 + $"{self.Replica.ReplicaId} has {self.TickMs} ms, and all members need the same");

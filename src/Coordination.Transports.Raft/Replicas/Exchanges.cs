@@ -175,13 +175,15 @@ internal sealed class Exchanges(
     /// </summary>
     private void ServeUntil(long timestamp)
     {
-        if (_servesUntil != 0 && Now - _servesUntil > _patience && !ensemble.IsSuspended)
+        if (_servesUntil != 0 && Now - _servesUntil > _patience / 2 && !ensemble.IsSuspended)
         {
             ActorThread.HandOn(); // The ensemble may be busy.
             ensemble.Suspend();
         }
 
-        ensemble.ServeUntil(_servesUntil = timestamp);
+        // A new member has not answered yet, so the proof of the new quorum may be older than the last one.
+        _servesUntil = Math.Max(_servesUntil, timestamp);
+        ensemble.ServeUntil(_servesUntil);
     }
 
     /// <summary>

@@ -97,6 +97,30 @@ public sealed class CutOffReplicaTests
         await world.StopAllAsync();
     });
 
+    /// <summary>For a moment the new quorum has only the old answer of the member that is down.</summary>
+    [Fact]
+    public Task A_leader_stays_confirmed_when_a_voter_is_added_while_another_is_down() =>
+        Simulation.SweepAsync(5, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte leader = world.Leader;
+        await world.PassAsync(1_000);
+        await world.StopAsync((byte)(leader % 3 + 1));
+        world.Start(4, 1, 2, 3, 4);
+        await world.PassAsync(5_000);
+        using ITransportConnection calling = world.TransportOf(leader).Open(new RecordingSink());
+        calling.Connect(new ConnectRequest(SessionId.None, default, 40_000, Zxid.None, AcceptsReadOnly: false));
+        await world.PassAsync(100);
+
+        await world.AddAsync(4, over: leader);
+        await world.PassAsync(200);
+
+        Assert.True(calling.TryProveAlive());
+        Assert.Contains((byte)4, world.VotersOf(leader));
+        await world.StopAllAsync();
+    });
+
     /// <summary>It serves again, and opens a session before its leader has heard that it does.</summary>
     [Fact]
     public Task Its_earlier_silence_does_not_end_a_new_session() => Simulation.RunAsync(1, async simulation =>

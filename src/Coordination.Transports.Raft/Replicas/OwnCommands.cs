@@ -16,7 +16,8 @@ internal sealed class OwnCommands
     private int _first;
     private int _next;
     private long _handedOn; // The uncommitted bytes that a leader has.
-    private long _lastRepeated = long.MinValue; // Commands up to this number are taken one message at a time.
+    private long _lastRepeated = long.MinValue; // The number of the last command that is repeated.
+    private long _committedSince; // The bytes that were committed since the repetition began.
 
     /// <summary>Whether a leader has uncommitted commands.</summary>
     public bool HasHandedOn => _next > _first;
@@ -32,8 +33,8 @@ internal sealed class OwnCommands
     /// <returns>The commands; empty if there are none, or if the leader has enough.</returns>
     public ReadOnlyMemory<Proposal> Take(long mostBytes, long mostHandedOn = long.MaxValue)
     {
-        bool isRepeating = HasHandedOn && _line[_first].Token <= _lastRepeated;
-        if (_next == _line.Count || _handedOn >= mostHandedOn || isRepeating)
+        bool repeatsEnough = HasHandedOn && _handedOn > _committedSince && _line[_first].Token <= _lastRepeated;
+        if (_next == _line.Count || _handedOn >= mostHandedOn || repeatsEnough)
             return default;
         int end = _next;
         long bytes = 0;
@@ -52,9 +53,9 @@ internal sealed class OwnCommands
 
     /// <summary>
     /// Notes that the leader may lack any of the commands. The earlier copies may also still wait for a slow link. So
-    /// they are taken again one message at a time, each when the one before is committed.
+    /// one message is taken again at first, and then as many bytes more as have been committed since.
     /// </summary>
-    public void Repeat() => (_next, _handedOn, _lastRepeated) = (_first, 0, LastHandedOn);
+    public void Repeat() => (_next, _handedOn, _committedSince, _lastRepeated) = (_first, 0, 0, LastHandedOn);
 
     /// <summary>Removes uncommitted commands by their numbers. Call it only for commands that no leader has.</summary>
     public void Forget(HashSet<long> abandoned) => _line.RemoveAll(command => abandoned.Contains(command.Token));
@@ -75,6 +76,7 @@ internal sealed class OwnCommands
     {
         if (_first == _line.Count || _line[_first].Token != number)
             return;
+        _committedSince += _line[_first].Payload.Length;
         if (HasHandedOn)
             _handedOn -= _line[_first].Payload.Length;
         _line[_first++] = default; // Frees the payload before the list is compacted.

@@ -8,21 +8,19 @@ public sealed class RepeatedCommandsTests
     private readonly OwnCommands _own = new();
 
     [Fact]
-    public void They_go_one_message_at_a_time_and_only_newer_ones_go_together()
+    public void One_message_goes_first_and_twice_as_many_with_each_round()
     {
-        Add(1, 2, 3);
-        Assert.Equal([1, 2, 3], TakeAll());
-        Add(4, 5);
+        Add([.. Enumerable.Range(1, 10).Select(number => (long)number)]);
+        Assert.Equal(10, TakeAll().Count);
 
         _own.Repeat();
 
-        for (long number = 1; number <= 3; number++)
+        long[][] rounds = [[1], [2, 3], [4, 5, 6, 7], [8, 9, 10]];
+        foreach (long[] round in rounds)
         {
-            Assert.Equal([number], TakeAll());
-            _own.OnCommitted(number);
+            Assert.Equal(round, TakeAll());
+            Array.ForEach(round, _own.OnCommitted);
         }
-
-        Assert.Equal([4, 5], TakeAll());
     }
 
     [Fact]

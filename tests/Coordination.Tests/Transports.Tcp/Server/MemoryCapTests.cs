@@ -75,16 +75,23 @@ public sealed class MemoryCapTests(CappedServer server) : IClassFixture<CappedSe
             await client.ReadHeaderAsync();
         }
 
-        for (int i = 0; i < Changes; i++)
-        {
-            await writer.RequestAsync(i, new SetDataRequest(path, default, -1));
-            Assert.Equal(ErrorCode.Ok, (await writer.ReadHeaderAsync()).Code);
-        }
-
+        await ChangeAsync();
         foreach (RawClient client in clients)
-            Assert.InRange((await client.ReadToEndAsync()).Length, 1, Changes * path.Length);
+            Assert.Equal(SpecialXid.Notification, (await client.ReadHeaderAsync()).Xid);
+        for (int i = 0; i < Changes; i++)
+            await ChangeAsync();
+
+        // If a delivery gets its thread late, the client is cut off before another event is sent.
+        foreach (RawClient client in clients)
+            Assert.InRange((await client.ReadToEndAsync()).Length, 0, Changes * path.Length);
         await server.AssertServesAsync();
         await CloseAsync(clients);
+
+        async Task ChangeAsync()
+        {
+            await writer.RequestAsync(2, new SetDataRequest(path, default, -1));
+            Assert.Equal(ErrorCode.Ok, (await writer.ReadHeaderAsync()).Code);
+        }
     }
 
     [Fact]

@@ -51,7 +51,7 @@ public sealed class DurableServerTests : IDisposable
     {
         TestScale.SkipIfQuick();
         if (OperatingSystem.IsWindows())
-            return;
+            throw TestPlatform.Needs("Linux or macOS");
         string backup = Path.Combine(_directory, "backup");
         string data = Path.Combine(_directory, "first");
         using (Process first = SampleRun.Start("Server", "--client-port", "0", "--data", data, "--backup", backup))

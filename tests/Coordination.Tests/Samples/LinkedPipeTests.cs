@@ -14,7 +14,7 @@ public sealed class LinkedPipeTests : IDisposable
     public async Task The_check_of_a_flag_does_not_open_a_pipe_behind_a_symbolic_link()
     {
         if (OperatingSystem.IsWindows())
-            return;
+            throw TestPlatform.Needs("Linux or macOS");
         using (Process making = Process.Start("mkfifo", [Path.Combine(_folder, "pipe")]))
             await making.WaitForExitAsync();
         string link = File.CreateSymbolicLink(Path.Combine(_folder, "link"), "pipe").FullName;

@@ -33,7 +33,7 @@ public sealed class BootTimeProviderTests
     public void It_tells_how_long_ago_the_machine_was_booted()
     {
         if (!OperatingSystem.IsLinux())
-            return; // The first test says what is there instead.
+            throw TestPlatform.Needs("Linux"); // The first test says what is there instead.
 
         // proc_uptime(5): the uptime of the system, including time spent in suspend.
         TimeSpan before = Uptime();

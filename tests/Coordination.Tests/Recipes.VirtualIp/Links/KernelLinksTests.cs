@@ -10,7 +10,7 @@ public sealed class KernelLinksTests
     public void The_loopback_interface_is_listed_with_its_address()
     {
         if (!OperatingSystem.IsLinux())
-            return;
+            throw TestPlatform.Needs("Linux");
         using var kernel = new KernelLinks();
 
         LinkInfo found = Assert.Single(kernel.List(), static link => link.Name == "lo");
@@ -27,7 +27,7 @@ public sealed class KernelLinksTests
     public void An_interface_that_does_not_exist_is_not_found(string name)
     {
         if (!OperatingSystem.IsLinux())
-            return;
+            throw TestPlatform.Needs("Linux");
         using var kernel = new KernelLinks();
 
         Assert.Null(kernel.Find(name));

@@ -11,7 +11,7 @@ public sealed class LivingUsersTests
     public void A_thing_is_used_until_the_last_user_leaves_it()
     {
         if (!OperatingSystem.IsLinux())
-            return;
+            throw TestPlatform.Needs("Linux");
         using var first = new LivingUsers();
         using var second = new LivingUsers();
         Assert.False(first.HasAny(_thing));
@@ -32,7 +32,7 @@ public sealed class LivingUsersTests
     public void What_a_user_that_has_ended_used_is_free()
     {
         if (!OperatingSystem.IsLinux())
-            return;
+            throw TestPlatform.Needs("Linux");
         using var other = new LivingUsers();
 
         using (var ended = new LivingUsers())

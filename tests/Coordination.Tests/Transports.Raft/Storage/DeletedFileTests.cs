@@ -35,7 +35,7 @@ public sealed class DeletedFileTests : IDisposable
     public void A_file_of_nobody_else_is_shortened_if_a_lease_proves_that()
     {
         if (!OperatingSystem.IsLinux())
-            return; // Only Linux tells whether others have a file open.
+            throw TestPlatform.Needs("Linux"); // Only Linux tells whether others have a file open.
 
         File.Delete(_path);
 
@@ -64,7 +64,7 @@ public sealed class DeletedFileTests : IDisposable
     public async Task A_file_with_another_name_stays_whole()
     {
         if (!OperatingSystem.IsLinux())
-            return; // Other systems shorten no file.
+            throw TestPlatform.Needs("Linux"); // Other systems shorten no file.
 
         string link = Path.Combine(_folder.FullName, "link");
         using Process linking = Process.Start("ln", [_path, link]);

@@ -55,7 +55,7 @@ public sealed class DiskStorageTests : IDisposable
     public void A_directory_stays_held_if_the_file_that_says_so_is_deleted()
     {
         if (OperatingSystem.IsWindows())
-            return; // The file cannot be deleted there.
+            throw TestPlatform.Needs("Linux or macOS"); // The file cannot be deleted there.
 
         using (OpenMember(_storage))
         {
@@ -83,7 +83,7 @@ public sealed class DiskStorageTests : IDisposable
     public void A_sync_that_fails_is_told()
     {
         if (!OperatingSystem.IsLinux())
-            return;
+            throw TestPlatform.Needs("Linux");
 
         using var pipe = new AnonymousPipeServerStream();
         using var handle = new SafeFileHandle(pipe.SafePipeHandle.DangerousGetHandle(), ownsHandle: false);
@@ -98,7 +98,7 @@ public sealed class DiskStorageTests : IDisposable
     public void A_full_disk_is_told()
     {
         if (!OperatingSystem.IsLinux())
-            return;
+            throw TestPlatform.Needs("Linux");
 
         using IStorageFile? file = new DiskStorage("/dev").Open("full");
 

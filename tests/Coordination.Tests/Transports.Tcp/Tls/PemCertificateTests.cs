@@ -23,7 +23,7 @@ public sealed class PemCertificateTests : IDisposable
     public void A_certificate_that_is_renewed_in_a_Kubernetes_Secret_takes_effect()
     {
         if (OperatingSystem.IsWindows())
-            return;
+            throw TestPlatform.Needs("Linux or macOS");
         Issue("old", year: 2020);
         Issue("new", year: 2021);
         Directory.CreateSymbolicLink(At("..data"), "old");
@@ -41,7 +41,7 @@ public sealed class PemCertificateTests : IDisposable
     public async Task A_key_from_a_named_pipe_is_read_once()
     {
         if (OperatingSystem.IsWindows())
-            return;
+            throw TestPlatform.Needs("Linux or macOS");
         Issue("old", year: 2020);
         using (Process making = Process.Start("mkfifo", [At("pipe")]))
             await making.WaitForExitAsync();

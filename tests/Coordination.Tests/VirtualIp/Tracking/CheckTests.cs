@@ -90,7 +90,7 @@ public sealed class CheckTests : IDisposable
     public async Task A_process_that_has_ended_is_down_though_its_parent_did_not_notice()
     {
         if (!OperatingSystem.IsLinux())
-            return;
+            throw TestPlatform.Needs("Linux");
         string name = $"vip{Environment.ProcessId}";
         string file = Path.Combine(_folder.FullName, name);
         File.CreateSymbolicLink(file, "/bin/sh");

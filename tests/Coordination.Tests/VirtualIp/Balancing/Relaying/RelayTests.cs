@@ -15,7 +15,7 @@ public sealed class RelayTests
     public async Task A_connection_whose_reader_is_slow_is_not_idle_until_the_reader_stops()
     {
         if (!OperatingSystem.IsLinux())
-            return;
+            throw TestPlatform.Needs("Linux");
         (Socket client, Socket reader) = await ConnectAsync();
         (Socket server, Socket writer) = await ConnectAsync();
         var relay = new Relay(client, server, new RelayBuffers(Length), TimeProvider.System);

@@ -8,6 +8,8 @@ namespace Coordination.Tests.Ensemble;
 /// <summary>An ensemble on the test's own thread, and clients that speak to it without a client library.</summary>
 internal sealed class EnsembleUnderTest
 {
+    private readonly ICommandLog _log;
+
     public EnsembleUnderTest(
         Action<EnsembleOptions>? configure = null, Func<SteppedTime, ICommandLog>? log = null, ZnodeTree? tree = null)
     {
@@ -15,13 +17,20 @@ internal sealed class EnsembleUnderTest
         byte drawn = 0;
         var options = new EnsembleOptions { TimeProvider = Time, DrawRandom = bytes => bytes.Fill(++drawn) };
         configure?.Invoke(options);
-        Ensemble = new CoordinationEnsemble(
-            tree, log?.Invoke(Time) ?? new VolatileLog(Time, tree.LastZxid), options);
+        _log = log?.Invoke(Time) ?? new VolatileLog(Time, tree.LastZxid);
+        Ensemble = new CoordinationEnsemble(tree, _log, options);
     }
 
     public SteppedTime Time { get; } = new();
 
     public CoordinationEnsemble Ensemble { get; }
+
+    /// <summary>The log of an ensemble from <see cref="Delayed"/>.</summary>
+    public DelayedLog Log => (DelayedLog)_log;
+
+    /// <summary>An ensemble whose log orders when the test says so.</summary>
+    public static EnsembleUnderTest Delayed(Action<EnsembleOptions>? configure = null) =>
+        new(configure, static time => new DelayedLog(time));
 
     /// <summary>A connection that has not asked for a session.</summary>
     public ClientUnderTest Accept(ConnectionOrigin? origin = null)

@@ -9,20 +9,19 @@ public sealed class LeavingSessionTests
     private readonly EnsembleUnderTest _ensemble;
     private readonly ClientUnderTest _known; // Of an ensemble that is further, and gives the same ids and passwords.
     private readonly ClientUnderTest _returning;
-    private DelayedLog? _made;
 
     public LeavingSessionTests()
     {
-        var further = new EnsembleUnderTest(log: time => _made = new DelayedLog(time));
+        var further = EnsembleUnderTest.Delayed();
         _known = further.Connect();
-        Log.Commit(further.Ensemble);
+        further.Log.Commit(further.Ensemble);
 
-        _ensemble = new EnsembleUnderTest(log: time => _made = new DelayedLog(time));
+        _ensemble = EnsembleUnderTest.Delayed();
         _ensemble.Connect();
         _returning = _ensemble.Reconnect(_known);
     }
 
-    private DelayedLog Log => _made!; // Not null: made by the constructor.
+    private DelayedLog Log => _ensemble.Log;
 
     [Fact]
     public void Its_client_is_not_served_here_until_the_move_is_applied()

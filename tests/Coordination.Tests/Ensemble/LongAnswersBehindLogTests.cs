@@ -11,11 +11,10 @@ public sealed class LongAnswersBehindLogTests
 
     private readonly EnsembleUnderTest _ensemble;
     private readonly ClientUnderTest _client;
-    private DelayedLog? _made;
 
     public LongAnswersBehindLogTests()
     {
-        _ensemble = new EnsembleUnderTest(log: time => _made = new DelayedLog(time));
+        _ensemble = EnsembleUnderTest.Delayed();
         _client = _ensemble.Connect();
         Commit();
         _client.Send(Create("/large") with { Data = new byte[Large] });
@@ -23,7 +22,7 @@ public sealed class LongAnswersBehindLogTests
         _client.Sink.Forget();
     }
 
-    private DelayedLog Log => _made!; // Not null: made by the constructor.
+    private DelayedLog Log => _ensemble.Log;
 
     [Fact]
     public void They_do_not_see_the_later_write_and_their_watch_gets_its_event()

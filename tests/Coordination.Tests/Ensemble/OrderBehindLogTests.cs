@@ -8,16 +8,15 @@ public class OrderBehindLogTests
 {
     private readonly EnsembleUnderTest _ensemble;
     private readonly ClientUnderTest _client;
-    private DelayedLog? _made;
 
     public OrderBehindLogTests()
     {
-        _ensemble = new EnsembleUnderTest(log: time => _made = new DelayedLog(time));
+        _ensemble = EnsembleUnderTest.Delayed();
         _client = Connect();
         _client.Sink.Forget();
     }
 
-    private DelayedLog Log => _made!; // Not null: made by the constructor.
+    private DelayedLog Log => _ensemble.Log;
 
     [Fact]
     public void A_session_stands_when_its_command_is_committed()

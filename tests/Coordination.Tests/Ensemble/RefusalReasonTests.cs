@@ -44,9 +44,8 @@ public sealed class RefusalReasonTests
     [Fact]
     public void What_comes_back_from_a_log_says_it_too()
     {
-        DelayedLog? made = null;
-        var ensemble = new EnsembleUnderTest(log: time => made = new DelayedLog(time));
-        DelayedLog log = made!; // Not null: the ensemble was made with it.
+        var ensemble = EnsembleUnderTest.Delayed();
+        DelayedLog log = ensemble.Log;
         ClientUnderTest client = ensemble.Connect();
         log.Commit(ensemble.Ensemble);
 

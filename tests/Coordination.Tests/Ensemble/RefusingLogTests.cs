@@ -10,16 +10,14 @@ public class RefusingLogTests
 {
     private readonly EnsembleUnderTest _ensemble;
     private readonly ClientUnderTest _client;
-    private DelayedLog? _made;
 
     public RefusingLogTests()
     {
-        _ensemble = new EnsembleUnderTest(
-            options => options.Limits.DataBytes = 100, log: time => _made = new DelayedLog(time));
+        _ensemble = EnsembleUnderTest.Delayed(options => options.Limits.DataBytes = 100);
         _client = Connect();
     }
 
-    private DelayedLog Log => _made!; // Not null: made by the constructor.
+    private DelayedLog Log => _ensemble.Log;
 
     private CoordinationEnsemble Ensemble => _ensemble.Ensemble;
 
@@ -282,17 +280,17 @@ public class RefusingLogTests
     public void Large_writes_wait_until_the_log_has_committed_others()
     {
         var large = new SetDataRequest("/a", new byte[1_000_000], -1);
-        var ensemble = new EnsembleUnderTest(log: time => _made = new DelayedLog(time));
+        var ensemble = EnsembleUnderTest.Delayed();
         ClientUnderTest client = ensemble.Connect();
-        Log.Commit(ensemble.Ensemble);
+        ensemble.Log.Commit(ensemble.Ensemble);
 
         for (int i = 0; i < 300; i++)
             client.Send(large);
-        Assert.Equal(269, Log.ProposedCount); // 256 MiB, and the one that goes past it.
+        Assert.Equal(269, ensemble.Log.ProposedCount); // 256 MiB, and the one that goes past it.
 
-        Log.Commit(ensemble.Ensemble);
-        Assert.Equal(300 - 269, Log.ProposedCount);
-        Log.Commit(ensemble.Ensemble);
+        ensemble.Log.Commit(ensemble.Ensemble);
+        Assert.Equal(300 - 269, ensemble.Log.ProposedCount);
+        ensemble.Log.Commit(ensemble.Ensemble);
         Assert.Equal(300, client.Sink.Answers.Count);
     }
 
@@ -300,14 +298,13 @@ public class RefusingLogTests
     public void A_log_that_keeps_no_order_stops_the_ensemble_which_says_so()
     {
         var logger = new RecordingLogger();
-        var ensemble = new EnsembleUnderTest(
-            options => options.LoggerFactory = logger, log: time => _made = new DelayedLog(time));
+        var ensemble = EnsembleUnderTest.Delayed(options => options.LoggerFactory = logger);
         ClientUnderTest client = ensemble.Connect();
-        Log.Commit(ensemble.Ensemble);
+        ensemble.Log.Commit(ensemble.Ensemble);
         client.Send(Create("/a"));
         client.Send(Create("/b"));
 
-        Assert.Throws<InvalidOperationException>(() => Log.CommitLastFirst(ensemble.Ensemble));
+        Assert.Throws<InvalidOperationException>(() => ensemble.Log.CommitLastFirst(ensemble.Ensemble));
         ensemble.Time.RunPosted();
 
         Assert.NotNull(ensemble.Ensemble.Failure);

@@ -9,18 +9,16 @@ public sealed class ThirdPartyOverloadTests
     private readonly RecordingLogger _logger = new();
     private readonly EnsembleUnderTest _ensemble;
     private readonly ClientUnderTest _client;
-    private DelayedLog? _made;
 
     public ThirdPartyOverloadTests()
     {
-        _ensemble = new EnsembleUnderTest(
-            options => options.LoggerFactory = _logger, time => _made = new DelayedLog(time));
+        _ensemble = EnsembleUnderTest.Delayed(options => options.LoggerFactory = _logger);
         _client = _ensemble.Connect(origin: new ConnectionOrigin { RemembersAnswers = false });
         Log.Commit(Ensemble);
         _client.Sink.Forget();
     }
 
-    private DelayedLog Log => _made!; // Not null: made by the constructor.
+    private DelayedLog Log => _ensemble.Log;
 
     private CoordinationEnsemble Ensemble => _ensemble.Ensemble;
 

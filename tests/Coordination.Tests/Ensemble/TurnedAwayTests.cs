@@ -9,17 +9,16 @@ public sealed class TurnedAwayTests
 {
     private readonly EnsembleUnderTest _ensemble;
     private readonly ClientUnderTest _client;
-    private DelayedLog? _made;
 
     public TurnedAwayTests()
     {
-        _ensemble = new EnsembleUnderTest(log: time => _made = new DelayedLog(time));
+        _ensemble = EnsembleUnderTest.Delayed();
         _client = _ensemble.Connect();
         Log.Commit(Ensemble);
         _client.Sink.Forget();
     }
 
-    private DelayedLog Log => _made!; // Not null: made by the constructor.
+    private DelayedLog Log => _ensemble.Log;
 
     private CoordinationEnsemble Ensemble => _ensemble.Ensemble;
 

@@ -207,7 +207,8 @@ public sealed class RaftReplica : IAsyncDisposable
     /// <summary>
     /// Adds a member, and returns when it has all data and votes. Start its process before or during the call, with an
     /// empty directory and <see cref="RaftReplicaOptions.Peers"/> that name the present members and itself. For an
-    /// existing member, the call changes its address, or whether it votes.
+    /// existing member, the call changes its address, or whether it votes. A running member then announces the address
+    /// in its own options, if that is another one.
     /// </summary>
     /// <param name="member">The member. Any replica of the cluster can add it.</param>
     /// <param name="cancellationToken">Stops the waiting. The member may still be added.</param>

@@ -1,4 +1,5 @@
 using Coordination.Raft.Members;
+using Coordination.Raft.Replication;
 
 namespace Coordination.Raft.Roles;
 
@@ -28,7 +29,8 @@ internal static class Changes
     }
 
     /// <summary>
-    /// Leaves a committed joint configuration. Makes joining learners voters when they have nearly the whole log.
+    /// Leaves a committed joint configuration. Makes joining learners voters when they answer and have nearly the whole
+    /// log.
     /// </summary>
     public static void Continue(CoreState state, LeaderState leading)
     {
@@ -57,7 +59,10 @@ internal static class Changes
         bool isAny = false;
         for (int i = 0; i < members.Length; i++)
         {
-            if (!members[i].Roles.HasFlag(MemberRoles.Joining) || !HasNearlyAll(state, leading, members[i].Id))
+            // A learner that is gone may have had the whole log. As a voter it could cost the quorum.
+            bool follows = leading.Find(members[i].Id) is { IsActive: true, State: ProgressState.Replicate };
+            if (!members[i].Roles.HasFlag(MemberRoles.Joining) || !follows
+                || !HasNearlyAll(state, leading, members[i].Id))
                 continue;
             members[i] = members[i] with { Roles = MemberRoles.Voter };
             isAny = true;

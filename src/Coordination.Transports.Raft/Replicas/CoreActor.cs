@@ -94,7 +94,7 @@ internal sealed class CoreActor(
         // A commit may have settled the earlier terms, or made room, so more commands can be handed on.
         HandOn();
         TakeOutputs();
-        roster.Follow();
+        changes.Follow();
     }
 
     private void Step(RaftInput input)

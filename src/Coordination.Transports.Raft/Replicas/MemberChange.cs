@@ -10,6 +10,8 @@ internal sealed class MemberChange(Member wanted, IWorkScheduler scheduler)
 {
     public const int MostVoters = 7;
 
+    private bool _hadAddress;
+
     public Member Wanted { get; private set; } = wanted;
 
     public Completion<bool> Done { get; } = new(scheduler);
@@ -38,7 +40,9 @@ internal sealed class MemberChange(Member wanted, IWorkScheduler scheduler)
         if (commit < KnownFrom)
             return false;
         bool isThere = settled.TryFind(Wanted.Id, out Member present);
-        Guid asks = isThere && Wanted.Incarnation != default ? Wanted.Incarnation : applicant;
+        bool needsApplicant = Wanted.Incarnation == default
+            || (present.Roles == MemberRoles.Joining && applicant != default); // It may have lost its directory since.
+        Guid asks = needsApplicant ? applicant : Wanted.Incarnation;
         if (!IsLeaving && isThere && asks != default && asks != present.Incarnation)
         {
             return Fail($"Replica {Wanted.Id} is a member, and another directory asks for its number. If the member's "
@@ -49,6 +53,7 @@ internal sealed class MemberChange(Member wanted, IWorkScheduler scheduler)
             Wanted = Wanted with { Incarnation = applicant };
         else if (Wanted.Incarnation == default)
             Wanted = Wanted with { Incarnation = present.Incarnation };
+        See(settled);
         if (settled.IsJoint)
             return false;
         if (IsDone(isThere, present))
@@ -59,6 +64,18 @@ internal sealed class MemberChange(Member wanted, IWorkScheduler scheduler)
         if (voters > MostVoters || next.Length > Membership.MostMembers)
             return Fail($"A cluster has at most {MostVoters} members that vote, and {Membership.MostMembers} in all.");
         return !Membership.AreValid(next) && Fail("No voting member would be left.");
+    }
+
+    /// <summary>
+    /// Notes committed members. Once the member has had the wanted address, this change accepts any later one. A running
+    /// member announces the address in its own options, and the two would undo each other's change for ever.
+    /// </summary>
+    public void See(Membership settled)
+    {
+        bool isThere = settled.TryFind(Wanted.Id, out Member present);
+        _hadAddress |= isThere && present.Address == Wanted.Address;
+        if (_hadAddress && isThere)
+            Wanted = Wanted with { Address = present.Address };
     }
 
     private bool IsDone(bool isThere, Member present)

@@ -79,7 +79,7 @@ internal sealed class MemberChanges(
     public void Tick(RaftCore core, IPeers peers)
     {
         CountCalm(core);
-        roster.Follow(); // The core may know newer members.
+        Follow(); // The core may know newer members.
         Membership settled = roster.Settled;
         if (roster.IsRemovedBy(settled))
         {
@@ -99,7 +99,22 @@ internal sealed class MemberChanges(
             && self.Address != address)
         {
             MemberRoles roles = self.Roles == MemberRoles.Voter ? MemberRoles.Joining : self.Roles;
-            Ask(core, peers, new PeerMessage.Change(settled.Version, self with { Address = address, Roles = roles }));
+            Announce(
+                core, peers, new PeerMessage.Change(settled.Version, self with { Address = address, Roles = roles }));
+        }
+    }
+
+    /// <summary>Shows the newest members to the requested changes. Between two ticks they may change twice.</summary>
+    public void Follow()
+    {
+        Membership before = roster.Settled;
+        roster.Follow();
+        if (roster.Settled == before)
+            return;
+        lock (_gate)
+        {
+            foreach (MemberChange change in _wanted)
+                change.See(roster.Settled);
         }
     }
 
@@ -128,6 +143,22 @@ internal sealed class MemberChanges(
             Take(core, change);
         else if (core.Leader != 0)
             peers.Send(core.Leader, change);
+    }
+
+    // The leader may be unable to reach this replica before the change. Then any member may be the leader.
+    private void Announce(RaftCore core, IPeers peers, PeerMessage.Change move)
+    {
+        if (core.Leader != 0)
+        {
+            Ask(core, peers, move);
+            return;
+        }
+
+        foreach (byte voter in core.Members.Voters)
+        {
+            if (voter != roster.Self.ReplicaId)
+                peers.Send(voter, move);
+        }
     }
 
     private void CountCalm(RaftCore core)

@@ -1,0 +1,81 @@
+using Coordination.Raft.Members;
+using Coordination.Testing;
+using Coordination.Transports.Raft;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>A replica is to become a voter, and something is wrong with it.</summary>
+public sealed class JoiningMemberTests
+{
+    [Theory, InlineData(true), InlineData(false)]
+    public Task An_observer_that_is_gone_votes_only_after_its_return(bool isCutOff) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        world.Start(1, 1);
+        await world.PassAsync(1_000);
+        world.Start(2, 1, 2);
+        await world.AddAsync(2, MemberRoles.Learner, over: 1);
+        await world.PassAsync(1_000);
+        if (isCutOff)
+            world.Network.Cut(2, 1);
+        else
+            await world.StopAsync(2);
+        await world.PassAsync(2_000);
+
+        Task adding = world.AddAsync(2, over: 1);
+        await world.PassAsync(5_000);
+        Assert.Equal("leader", world.Replicas[1].Ensemble.Mode);
+        Assert.False(adding.IsCompleted);
+
+        world.Network.Heal();
+        if (!isCutOff)
+            world.Start(2, 1, 2);
+        await adding;
+        Assert.Equal([1, 2], world.VotersOf(1));
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task The_call_fails_if_the_new_member_loses_its_directory_while_it_catches_up() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        world.Network.Cut(world.Leader, 4);
+        world.Start(4, 1, 2, 3, 4);
+        Task adding = world.AddAsync(4, over: 1);
+        await world.PassAsync(5_000);
+        Assert.True(world.Replicas[1].Members?.HasJoining);
+
+        await world.StopAsync(4, isLost: true);
+        world.Start(4, 1, 2, 3, 4);
+        await world.PassAsync(5_000);
+
+        Assert.Contains("remove the member first", adding.Exception?.InnerException?.Message, StringComparison.Ordinal);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_new_member_that_spells_its_address_differently_keeps_its_spelling() =>
+        Simulation.SweepAsync(10, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(10) } };
+        await world.StartThreeAsync();
+        await world.PassAsync(simulation.Random.Next(50)); // So the replicas do not tick together.
+        world.Start(4, [.. MemberWorld.Peers(1, 2, 3), new RaftPeer(4, "host4.example:1")]);
+
+        Task adding = world.AddAsync(4, over: 1);
+        await world.PassAsync(10_000);
+
+        Assert.True(adding.IsCompletedSuccessfully);
+        Membership members = world.Replicas[1].Members!; // Not null: the cluster is founded.
+        Assert.Equal(("host4.example:1", MemberRoles.Voter), (members.Members[3].Address, members.Members[3].Roles));
+        Assert.InRange(members.Version, 1, 5); // Founded, added, joint, left, and moved.
+
+        await world.AddAsync(4, over: 1);
+        await world.PassAsync(5_000);
+        Assert.Equal(members.Version + 2, world.Replicas[1].Members?.Version); // Moved, and moved back.
+        await world.StopAllAsync();
+    });
+}

@@ -67,6 +67,9 @@ internal sealed class CoreState
     /// <summary>The pre-votes for this member while it is a pre-candidate.</summary>
     public Ballot PreVotes { get; private set; } = new();
 
+    /// <summary>The pre-votes that this member has refused for a tie since its last leader or term.</summary>
+    public Ballot Ties { get; private set; } = new();
+
     /// <summary>The current term. Never decreases.</summary>
     public long Term { get; private set; }
 
@@ -109,6 +112,7 @@ internal sealed class CoreState
         Term = term;
         Vote = 0;
         Ballot.Clear();
+        Ties.Clear();
         _promises.Clear(); // The entries of these promises may be replaced before they are written.
     }
 
@@ -195,6 +199,7 @@ internal sealed class CoreState
         clone.Reads = Reads.Clone();
         clone.Ballot = Ballot.Clone();
         clone.PreVotes = PreVotes.Clone();
+        clone.Ties = Ties.Clone();
         clone.Leading = Leading?.Clone();
         return clone;
     }
@@ -209,6 +214,7 @@ internal sealed class CoreState
         Reads.AddTo(ref hash);
         Ballot.AddTo(ref hash);
         PreVotes.AddTo(ref hash);
+        Ties.AddTo(ref hash);
         Leading?.AddTo(ref hash);
     }
 

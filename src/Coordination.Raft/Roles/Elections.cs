@@ -96,7 +96,8 @@ internal static class Elections
         if (!request.IsPreVote && request.Term > state.Term)
             Following.Follow(state, request.Term, leader: 0);
 
-        bool isGranted = Grants(state, from, request);
+        bool isTied = IsTied(state, from, request);
+        bool isGranted = !isTied && Grants(state, from, request);
         if (isGranted && !request.IsPreVote)
         {
             state.VoteFor(from);
@@ -104,8 +105,10 @@ internal static class Elections
         }
 
         state.Promise(from, new VoteAnswer(state.Term, request.Campaign, request.IsPreVote, isGranted));
-        if (request.IsPreVote && !isGranted && IsTied(state, from, request))
-            state.Send(from, new VoteRequest(state.Term, state.Log.Last, IsPreVote: true, IsTransfer: false));
+        if (!isTied)
+            return;
+        state.Ties.Add(from, isGranted: false);
+        state.Send(from, new VoteRequest(state.Term, state.Log.Last, IsPreVote: true, IsTransfer: false));
     }
 
     public static void On(CoreState state, byte from, VoteAnswer answer)
@@ -135,7 +138,7 @@ internal static class Elections
         if (!state.Log.IsUpToDate(request.Last) && !PlantedRaftBugs.IsOn(PlantedRaftBugs.VotesForOldLogs))
             return false;
         if (request.IsPreVote)
-            return request.Campaign > state.Term && !IsTied(state, from, request);
+            return request.Campaign > state.Term;
         if (request.Term < state.Term || state.Leader != 0)
             return false;
         return state.Vote == 0 || state.Vote == from || PlantedRaftBugs.IsOn(PlantedRaftBugs.VotesTwice);
@@ -144,11 +147,12 @@ internal static class Elections
     /// <summary>
     /// Whether this member and the sender ask for pre-votes at the same time, with equal logs. The member with the
     /// higher number goes first. Otherwise each would get the other's pre-vote, but not its vote. That member asks
-    /// again, because the other may have ignored its first request.
+    /// again, because the other may have ignored its first request. It goes first only once, because perhaps only the
+    /// other one reaches a majority.
     /// </summary>
     private static bool IsTied(CoreState state, byte from, VoteRequest request) =>
-        state.Role == RaftRole.PreCandidate && request.Term == state.Term && request.Last == state.Log.Last
-        && from < state.Self;
+        request.IsPreVote && state.Role == RaftRole.PreCandidate && request.Term == state.Term
+        && request.Last == state.Log.Last && from < state.Self && !state.Ties.HasAnswerOf(from);
 
     private static void Stand(CoreState state, RaftRole role)
     {

@@ -23,7 +23,11 @@ internal static class Following
         }
 
         if (leader != 0)
+        {
             state.Ballot.Clear(); // The members may change from here on, and then old votes would count differently.
+            state.Ties.Clear();
+        }
+
         state.Role = RaftRole.Follower;
         state.Leader = leader;
     }

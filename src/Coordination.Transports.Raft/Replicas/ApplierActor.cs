@@ -31,7 +31,6 @@ internal sealed class ApplierActor(
     // A command that had to wait for a quorum has an old time too, and needs no warning.
     private const long MostBehindMs = 10 * 60_000;
 
-    private readonly ClusterOrigin _origin = restored.Origin;
     private readonly Queue<Proposed> _awaited = []; // They are committed in this order: see OwnCommands.
     private readonly CallerCodec _callers = new();
     private readonly List<LoggedCommand> _batch = [];
@@ -46,6 +45,9 @@ internal sealed class ApplierActor(
 
     /// <summary>Called once for each replica whose clock is far behind the latest time in the tree.</summary>
     public Action<byte, TimeSpan>? Behind { get; init; }
+
+    /// <summary>The beginning of the cluster, from which the zxids of entries follow.</summary>
+    public ClusterOrigin Origin { get; } = restored.Origin;
 
     /// <summary>The index of the last applied entry.</summary>
     public long Applied => snapshots.Applied.Index;
@@ -65,9 +67,6 @@ internal sealed class ApplierActor(
         Post(new ApplierMessage.Install(snapshot));
         return last;
     }
-
-    /// <summary>The zxid that the command of an entry gets. Any thread may call this.</summary>
-    public Zxid ZxidAt(long index) => _origin.ZxidAt(index);
 
     /// <summary>Notes a new role of the core. Only the core's thread may call this.</summary>
     public void Follow(ApplierMessage.Led led)
@@ -144,7 +143,7 @@ internal sealed class ApplierActor(
                 continue;
             LoggedCommand command = Read(entry, out bool isOwn);
             _batch.Add(command);
-            Told?.Invoke(_origin, command.Command);
+            Told?.Invoke(Origin, command.Command);
             if (command.Command.Body is AttachSessionRequest attach)
                 standing.OnAttached(attach.Replica);
             else if (command.Command.Body is CreateSessionRequest create)
@@ -174,7 +173,7 @@ internal sealed class ApplierActor(
 
         isOwn = origin.Replica == log.Replica && _awaited.TryPeek(out Proposed next) && next.Number == origin.Number;
         return new LoggedCommand(
-            CommandEntry.Stamp(command, entry.Index, _origin, ref _timeMs),
+            CommandEntry.Stamp(command, entry.Index, Origin, ref _timeMs),
             isOwn ? _awaited.Dequeue().Origin : null);
     }
 

@@ -327,7 +327,7 @@ internal sealed class CoreActor(
             EntryOrigin origin = default;
             if (entry.Kind == EntryKind.Command)
                 EntryOrigin.TryRead(entry.Payload.Span, out origin);
-            exchanges.OnCommitted(entry, origin, parts.Applier.ZxidAt(entry.Index));
+            exchanges.OnCommitted(entry, origin, parts.Applier.Origin);
             if (origin.Replica == _self)
             {
                 _own.OnCommitted(origin.Number);

@@ -33,6 +33,10 @@ internal sealed class Exchanges(
     // The longest lag in applying entries, as a multiple of the patience.
     private const int LongestLag = 10;
 
+    // Followers do not answer each other. Their pings only keep the links connected, so that an election need not wait
+    // for a handshake, or for the time-out of an old address.
+    private const int TicksBetweenFollowers = 20;
+
     private readonly long[] _answered = new long[byte.MaxValue + 1];
     private readonly long _patience = (long)(patience.TotalSeconds * time.TimestampFrequency);
 
@@ -46,6 +50,7 @@ internal sealed class Exchanges(
     private readonly Queue<(long At, long Seen)> _history = new();
 
     private readonly List<(AttachSessionRequest Attach, Zxid Zxid)> _moved = [];
+    private int _ticks;
     private long _seen;
     private long _leastApplied;
     private long _servesUntil; // 0 before the first proof.
@@ -67,16 +72,15 @@ internal sealed class Exchanges(
         if (core.Leader == 0 && core.Members.IsVoter(self))
             return;
         var ping = new PeerMessage.Ping(core.Term, now, level, Serves: !ensemble.IsSuspended);
-        if (core.Leader != 0 && core.Leader != self)
-        {
-            peers.Send(core.Leader, ping);
-            return;
-        }
-
-        Prove(core, core.Commit); // This replica may be a quorum by itself.
+        bool follows = core.Leader != 0 && core.Leader != self;
+        if (!follows)
+            Prove(core, core.Commit); // This replica may be a quorum by itself.
+        _ticks = (_ticks + 1) % TicksBetweenFollowers;
+        bool asksVoters = _ticks == 0 && core.Members.IsVoter(self);
         foreach (Member member in core.Members.Members)
         {
-            if (member.Id != self)
+            bool isAsked = !follows || member.Id == core.Leader || (asksVoters && core.Members.IsVoter(member.Id));
+            if (isAsked && member.Id != self)
                 peers.Send(member.Id, ping);
         }
     }
@@ -132,11 +136,11 @@ internal sealed class Exchanges(
     public void OnInstalled(long index) => _seen = _leastApplied = index;
 
     /// <summary>Notes that an entry is committed. It may move a session to another replica.</summary>
-    public void OnCommitted(Entry entry, in EntryOrigin origin, Zxid zxid)
+    public void OnCommitted(Entry entry, in EntryOrigin origin, ClusterOrigin cluster)
     {
         if (origin.Replica != self && origin.Replica != 0
             && CommandCodec.TryReadAttach(entry.Payload[EntryOrigin.Length..], out AttachSessionRequest attach))
-            _moved.Add((attach, zxid));
+            _moved.Add((attach, cluster.ZxidAt(entry.Index)));
         _seen = entry.Index;
     }
 

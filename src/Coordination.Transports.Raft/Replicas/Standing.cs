@@ -22,7 +22,6 @@ internal sealed class Standing(
     private long _leadingTerm; // The term in which the core leads now; 0 for none.
     private long _appliedTerm;
     private int _ticksWithout;
-    private Func<bool>? _stillLeads;
 
     /// <summary>Whether this replica led at the applier's place in its messages. That may be seconds ago.</summary>
     private bool Leads => _led.Role == RaftRole.Leader;
@@ -74,7 +73,7 @@ internal sealed class Standing(
             if (!StillLeads())
                 return;
             ensemble.EnforceQuota(enforceQuota); // Refused while the replica is unproven or busy.
-            silent.ExpireSessions(ensemble, _stillLeads ??= StillLeads);
+            silent.ExpireSessions(ensemble, StillLeads);
             Upkeep?.Invoke();
         }
         else if ((++_ticksWithout > patience || !ensemble.IsProven) && !ensemble.IsSuspended)

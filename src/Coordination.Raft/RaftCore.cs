@@ -310,7 +310,7 @@ internal sealed class RaftCore
             _state.TellRole();
         }
 
-        if (_state.Log.Applied < _state.Log.Commit)
+        while (_state.Log.Applied < _state.Log.Commit)
             _state.Tell(new RaftOutput.Apply(_state.Log.TakeCommitted()));
         if (_state.Config.IsAlone)
             _state.Log.CompactSeldom();

@@ -2,11 +2,7 @@ using Coordination.Raft.Internal;
 
 namespace Coordination.Raft.Log;
 
-/// <summary>
-/// The end of the log in memory: every entry after <see cref="Start"/>. Other threads read views of its array while the
-/// log grows. So an element is never overwritten once it is set. A change that would overwrite one continues in a new
-/// array.
-/// </summary>
+/// <summary>The end of the log in memory: every entry after <see cref="Start"/>.</summary>
 internal sealed class RaftLog
 {
     /// <summary>The size of an entry in a message without its payload, rounded up, in bytes.</summary>
@@ -17,15 +13,7 @@ internal sealed class RaftLog
 
     private const int LeastCompacted = 768;
 
-    /// <summary>
-    /// The most entries in an array of less than 85,000 bytes. The garbage collector puts a larger array into the
-    /// oldest generation, which keeps its payloads long after the log has dropped it.
-    /// </summary>
-    private const int MostInYoungArray = 2_100;
-
-    private Entry[] _entries;
-    private int _count;
-    private bool _mustCopy;
+    private EntryChunks _entries = new();
 
     /// <param name="start">The position before the first entry.</param>
     /// <param name="entries">The entries, without a gap. The log does not change them.</param>
@@ -33,16 +21,13 @@ internal sealed class RaftLog
     {
         Start = start;
         Commit = Applied = start.Index;
-        _entries = new Entry[entries.Length + 4]; // The first entries of a term must not cost a copy of a long log.
         foreach (Entry entry in entries)
             Append(entry);
     }
 
     private RaftLog(RaftLog other)
     {
-        _entries = other._entries;
-        _count = other._count;
-        _mustCopy = other._mustCopy = true;
+        _entries = other._entries.Clone();
         Start = other.Start;
         Commit = other.Commit;
         Applied = other.Applied;
@@ -50,9 +35,9 @@ internal sealed class RaftLog
 
     public LogPosition Start { get; private set; }
 
-    public long LastIndex => Start.Index + _count;
+    public long LastIndex => Start.Index + _entries.Count;
 
-    public LogPosition Last => _count == 0 ? Start : _entries[_count - 1].Position;
+    public LogPosition Last => _entries.Count == 0 ? Start : this[LastIndex].Position;
 
     /// <summary>The last committed index. Never decreases.</summary>
     public long Commit { get; private set; }
@@ -63,7 +48,7 @@ internal sealed class RaftLog
     /// <summary>The position of <see cref="Commit"/>.</summary>
     public LogPosition Committed => new(Commit, TermAt(Commit));
 
-    public Entry this[long index] => _entries[index - Start.Index - 1];
+    public Entry this[long index] => _entries[PlaceOf(index)];
 
     /// <summary>The term of the entry at an index; -1 if the memory does not have it.</summary>
     public long TermAt(long index)
@@ -101,17 +86,14 @@ internal sealed class RaftLog
     {
         RaftInvariantException.Require(entry.Index == LastIndex + 1, "A log has no gap.");
         RaftInvariantException.Require(entry.Term >= Last.Term, "Terms never decrease along a log.");
-        if (_mustCopy || _count == _entries.Length)
-            MoveTo(Start, Math.Max(4, 2 * _count));
-        _entries[_count++] = entry;
+        _entries.Add(entry);
     }
 
     /// <summary>Removes the entries from an index on.</summary>
     public void Truncate(long from)
     {
         RaftInvariantException.Require(from > Commit, "A committed entry is never truncated.");
-        _count = (int)(from - Start.Index - 1);
-        _mustCopy = true;
+        _entries.KeepFirst(PlaceOf(from));
     }
 
     /// <summary>The memory of the entries after one index and up to another, in bytes.</summary>
@@ -140,17 +122,18 @@ internal sealed class RaftLog
     public void Compact(long index)
     {
         RaftInvariantException.Require(index <= Applied, "Only applied entries can leave the log.");
-        if (index > Start.Index)
-            MoveTo(new(index, TermAt(index)), (int)(LastIndex - index));
+        if (index <= Start.Index)
+            return;
+        var start = new LogPosition(index, TermAt(index));
+        _entries.RemoveFirst(PlaceOf(index + 1));
+        Start = start;
     }
 
-    /// <summary>
-    /// Removes the applied entries from memory if they are at least half of the log. Each removal copies the rest.
-    /// </summary>
+    /// <summary>Removes the applied entries from memory if they are many. Each removal copies an array.</summary>
     public void CompactSeldom()
     {
-        if (Applied - Start.Index >= Math.Max(LeastCompacted, _count / 2))
-            MoveTo(new(Applied, TermAt(Applied)), Math.Max(MostInYoungArray, 2 * (int)(LastIndex - Applied)));
+        if (Applied - Start.Index >= LeastCompacted)
+            Compact(Applied);
     }
 
     /// <summary>Replaces all entries by a snapshot.</summary>
@@ -159,9 +142,7 @@ internal sealed class RaftLog
         RaftInvariantException.Require(snapshot.Index > Commit, "No snapshot is installed below the commit index.");
         Start = snapshot;
         Commit = Applied = snapshot.Index;
-        _entries = [];
-        _count = 0;
-        _mustCopy = false;
+        _entries = new EntryChunks();
     }
 
     /// <summary>Sets the applied and the committed index after a restart.</summary>
@@ -178,17 +159,20 @@ internal sealed class RaftLog
         Commit = index;
     }
 
-    /// <summary>Returns the committed entries that the state machine has not received yet.</summary>
+    /// <summary>Returns the next committed entries that the state machine has not received yet.</summary>
     public ReadOnlyMemory<Entry> TakeCommitted()
     {
-        ReadOnlyMemory<Entry> next = Slice(Applied + 1, Commit);
-        Applied = Commit;
+        ReadOnlyMemory<Entry> next = Slice(Applied + 1, Math.Min(Commit, LastTogetherWith(Applied + 1)));
+        Applied += next.Length;
         return next;
     }
 
     /// <summary>The entries from one index to another, both included.</summary>
     public ReadOnlyMemory<Entry> Slice(long first, long last) =>
-        _entries.AsMemory((int)(first - Start.Index - 1), (int)(last - first + 1));
+        _entries.Slice(PlaceOf(first), (int)(last - first + 1));
+
+    /// <summary>The size of the payloads after one index and up to another, in bytes.</summary>
+    public long PayloadBetween(long after, long last) => BytesBetween(after, last) - ((last - after) * EntryBytes);
 
     /// <summary>
     /// The entries from an index on that fit into a message of the given size; at least one, if there is any.
@@ -196,7 +180,7 @@ internal sealed class RaftLog
     public ReadOnlyMemory<Entry> SliceOf(long first, long bytes)
     {
         long last = first;
-        for (long size = 0; last <= LastIndex; last++)
+        for (long size = 0, end = LastTogetherWith(first); last <= end; last++)
         {
             size += this[last].Payload.Length + EntryOverhead;
             if (size > bytes && last > first)
@@ -214,22 +198,16 @@ internal sealed class RaftLog
         hash.Add(Start.Term);
         hash.Add(Commit);
         hash.Add(Applied);
-        hash.Add(_count);
-        foreach (Entry entry in _entries.AsSpan(0, _count))
+        hash.Add(_entries.Count);
+        foreach (Entry entry in _entries.Slice(0, _entries.Count).Span)
         {
             hash.Add((entry.Term << 8) | (byte)entry.Kind);
             hash.Add(entry.Payload.Span);
         }
     }
 
-    private void MoveTo(LogPosition start, int capacity)
-    {
-        int dropped = (int)(start.Index - Start.Index);
-        var entries = new Entry[capacity];
-        Array.Copy(_entries, dropped, entries, 0, _count - dropped);
-        _entries = entries;
-        _count -= dropped;
-        _mustCopy = false;
-        Start = start;
-    }
+    private int PlaceOf(long index) => (int)(index - Start.Index - 1);
+
+    // A slice up to here needs no copy.
+    private long LastTogetherWith(long index) => index + _entries.CountTogether(PlaceOf(index)) - 1;
 }

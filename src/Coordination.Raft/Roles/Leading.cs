@@ -21,8 +21,7 @@ internal static class Leading
         long next = state.Log.LastIndex + 1;
         state.Leading = new LeaderState(next);
         state.Leading.Follow(state.Members.Current, state.Self, next);
-        foreach (Entry entry in state.Log.Slice(state.Log.Commit + 1, state.Log.LastIndex).Span)
-            state.Leading.UncommittedBytes += entry.Payload.Length;
+        state.Leading.UncommittedBytes = state.Log.PayloadBetween(state.Log.Commit, state.Log.LastIndex);
         Add(state, state.Leading, EntryKind.Noop, default);
     }
 
@@ -110,8 +109,7 @@ internal static class Leading
         if (match <= state.Log.Commit || !isOwnTerm)
             return;
 
-        foreach (Entry entry in state.Log.Slice(state.Log.Commit + 1, match).Span)
-            leading.UncommittedBytes -= entry.Payload.Length;
+        leading.UncommittedBytes -= state.Log.PayloadBetween(state.Log.Commit, match);
         Following.Commit(state, match);
     }
 

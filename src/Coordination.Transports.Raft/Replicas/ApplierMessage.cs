@@ -16,7 +16,7 @@ internal abstract record ApplierMessage
     public sealed record Awaited(Proposed[] Commands) : ApplierMessage;
 
     /// <summary>
-    /// The numbers of awaited commands that will never be committed. No client waits for them any more.
+    /// The numbers of awaited commands for which no client waits any more. A leader may still commit some of them.
     /// </summary>
     public sealed record Abandoned(HashSet<long> Numbers) : ApplierMessage;
 

@@ -40,7 +40,6 @@ internal sealed class CoreActor(
 
     private readonly List<Proposed> _awaited = [];
     private readonly OwnCommands _own = new();
-    private readonly Openings _openings = new();
     private readonly ForwardedCommands _forwarded = new();
     private readonly HandOver _handOver = new(core);
     private readonly Dictionary<long, object?> _syncs = [];
@@ -51,7 +50,8 @@ internal sealed class CoreActor(
     private int _attempt;
     private int _part;
     private int _ticksSinceCommit;
-    private long _lastDropped;
+    private bool _hasTicked;
+    private long _lastDropped; // The commands up to this number came before a snapshot from the leader.
     private long _lastChange; // Negative, because the numbers of clients are positive.
 
     /// <summary>
@@ -95,6 +95,9 @@ internal sealed class CoreActor(
         HandOn();
         TakeOutputs();
         changes.Follow();
+        if (_hasTicked)
+            ForgetAbandoned(); // These commands wait for a leader, or for room on the way to it.
+        _hasTicked = false;
     }
 
     private void Step(RaftInput input)
@@ -118,6 +121,7 @@ internal sealed class CoreActor(
 
     private void Tick()
     {
+        _hasTicked = true;
         exchanges.Ask(core, parts.Peers);
         levels.Raise(core);
         while (changes.TakeNew() is { } change)
@@ -144,19 +148,19 @@ internal sealed class CoreActor(
             return;
         _own.Repeat();
         (_attempt, _part) = (_attempt + 1, 0);
+        ForgetAbandoned();
     }
 
     private void Add(in Proposed wanted)
     {
-        if (wanted.Number <= _lastDropped)
+        if (wanted.Number <= _lastDropped || wanted.IsAbandoned)
         {
             parts.Applier.Post(new ApplierMessage.Dropped(wanted.Payload.Length), canWait: true);
             return;
         }
 
         _awaited.Add(wanted);
-        _openings.Add(wanted);
-        _own.Add(new Proposal(wanted.Number, EntryKind.Command, wanted.Payload));
+        _own.Add(wanted);
         if (_awaited.Count == MostAwaitedAtOnce)
             TellAwaited();
     }
@@ -224,8 +228,6 @@ internal sealed class CoreActor(
     {
         if (core.Leader == 0 || core.Term != _begunTerm)
             return;
-        if (_openings.Newest > _own.LastHandedOn)
-            ForgetAbandoned(_openings.TakeAbandoned(after: _own.LastHandedOn));
         long most = core.Leader == _self ? long.MaxValue : MostBytesHandedOn;
         for (ReadOnlyMemory<Proposal> next; !(next = _own.Take(MostBytesPerMessage, most)).IsEmpty;)
         {
@@ -289,7 +291,6 @@ internal sealed class CoreActor(
     /// </summary>
     private void Install(LogPosition snapshot)
     {
-        _openings.Clear();
         _own.Clear();
         Begin(snapshot.Term);
         exchanges.OnInstalled(snapshot.Index);
@@ -308,14 +309,14 @@ internal sealed class CoreActor(
         levels.Raise(core); // A replica without a cluster gets only one tick.
         _own.TakeBackAll();
         (_attempt, _part) = (_attempt + 1, 0);
-        ForgetAbandoned(_openings.TakeAbandoned());
+        ForgetAbandoned();
     }
 
-    private void ForgetAbandoned(HashSet<long> abandoned)
+    private void ForgetAbandoned()
     {
-        if (abandoned.Count == 0)
+        if (_own.TakeAbandoned() is not { } abandoned)
             return;
-        _own.Forget(abandoned);
+        TellAwaited();
         parts.Applier.Post(new ApplierMessage.Abandoned(abandoned));
     }
 
@@ -331,7 +332,6 @@ internal sealed class CoreActor(
             if (origin.Replica == _self)
             {
                 _own.OnCommitted(origin.Number);
-                _openings.OnCommitted(origin.Number);
                 _ticksSinceCommit = 0;
             }
         }

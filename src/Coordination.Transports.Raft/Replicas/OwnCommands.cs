@@ -6,26 +6,24 @@ namespace Coordination.Transports.Raft.Replicas;
 /// The uncommitted commands of this replica's clients, in the order of their arrival. They are handed to one leader, in
 /// this order and without a gap. When the first entry of a new leader's term is committed, every earlier command is
 /// either committed or never will be. The uncommitted ones are then handed to the new leader. So each command happens
-/// once (RAFT.md §6.4).
+/// once (RAFT.md §6.4), or at most once if its connection is closed.
 /// </summary>
 internal sealed class OwnCommands
 {
     private const int LeastCompacted = 1_024;
 
-    private readonly List<Proposal> _line = [];
+    private readonly List<Proposed> _line = [];
     private int _first;
     private int _next;
     private long _handedOn; // The uncommitted bytes that a leader has.
+    private long _lastHandedOn = long.MinValue; // The number of the last command that any leader has got.
     private long _lastRepeated = long.MinValue; // The number of the last command that is repeated.
     private long _committedSince; // The bytes that were committed since the repetition began.
 
     /// <summary>Whether a leader has uncommitted commands.</summary>
     public bool HasHandedOn => _next > _first;
 
-    /// <summary>The number of the last command that any leader has got.</summary>
-    public long LastHandedOn { get; private set; } = long.MinValue;
-
-    public void Add(in Proposal command) => _line.Add(command);
+    public void Add(in Proposed command) => _line.Add(command);
 
     /// <summary>Takes the next commands that no leader has. If there are any, it takes at least one.</summary>
     /// <param name="mostBytes">The size at which to stop, in bytes.</param>
@@ -33,7 +31,7 @@ internal sealed class OwnCommands
     /// <returns>The commands; empty if there are none, or if the leader has enough.</returns>
     public ReadOnlyMemory<Proposal> Take(long mostBytes, long mostHandedOn = long.MaxValue)
     {
-        bool repeatsEnough = HasHandedOn && _handedOn > _committedSince && _line[_first].Token <= _lastRepeated;
+        bool repeatsEnough = HasHandedOn && _handedOn > _committedSince && _line[_first].Number <= _lastRepeated;
         if (_next == _line.Count || _handedOn >= mostHandedOn || repeatsEnough)
             return default;
         int end = _next;
@@ -42,9 +40,9 @@ internal sealed class OwnCommands
             bytes += _line[end].Payload.Length;
         _handedOn += bytes;
         var taken = new Proposal[end - _next];
-        _line.CopyTo(_next, taken, 0, taken.Length);
-        _next = end;
-        LastHandedOn = Math.Max(LastHandedOn, taken[^1].Token);
+        for (int i = 0; _next < end; _next++)
+            taken[i++] = new Proposal(_line[_next].Number, EntryKind.Command, _line[_next].Payload);
+        _lastHandedOn = Math.Max(_lastHandedOn, taken[^1].Token);
         return taken;
     }
 
@@ -55,10 +53,28 @@ internal sealed class OwnCommands
     /// Notes that the leader may lack any of the commands. The earlier copies may also still wait for a slow link. So
     /// one message is taken again at first, and then as many bytes more as have been committed since.
     /// </summary>
-    public void Repeat() => (_next, _handedOn, _committedSince, _lastRepeated) = (_first, 0, 0, LastHandedOn);
+    public void Repeat() => (_next, _handedOn, _committedSince, _lastRepeated) = (_first, 0, 0, _lastHandedOn);
 
-    /// <summary>Removes uncommitted commands by their numbers. Call it only for commands that no leader has.</summary>
-    public void Forget(HashSet<long> abandoned) => _line.RemoveAll(command => abandoned.Contains(command.Token));
+    /// <summary>
+    /// Removes the commands of closed connections that wait to be taken: see <see cref="Proposed.TryAbandon"/>. A
+    /// leader may have the first of them from an earlier attempt. So a connection loses only its last writes.
+    /// </summary>
+    /// <returns>The numbers of the commands; null if there are none.</returns>
+    public HashSet<long>? TakeAbandoned()
+    {
+        HashSet<long>? abandoned = null;
+        int kept = _next;
+        for (int i = _next; i < _line.Count; i++)
+        {
+            if (_line[i].TryAbandon())
+                (abandoned ??= []).Add(_line[i].Number);
+            else
+                _line[kept++] = _line[i];
+        }
+
+        _line.RemoveRange(kept, _line.Count - kept);
+        return abandoned;
+    }
 
     /// <summary>Removes all commands, including those that a leader has.</summary>
     public void Clear()
@@ -69,12 +85,12 @@ internal sealed class OwnCommands
     }
 
     /// <summary>
-    /// Notes that a command of this replica is committed. It is the oldest one, or one from before the start of the
-    /// replica.
+    /// Notes that a command of this replica is committed. It is the oldest one, an abandoned one, or one from before
+    /// the start of the replica.
     /// </summary>
     public void OnCommitted(long number)
     {
-        if (_first == _line.Count || _line[_first].Token != number)
+        if (_first == _line.Count || _line[_first].Number != number)
             return;
         _committedSince += _line[_first].Payload.Length;
         if (HasHandedOn)

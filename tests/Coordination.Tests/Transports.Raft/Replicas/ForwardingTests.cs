@@ -21,7 +21,7 @@ public sealed class ForwardingTests
         for (int step = 0; step < 300; step++)
         {
             for (int i = random.Next(3); i > 0; i--)
-                own.Add(new Proposal(++number, EntryKind.Command, new byte[random.Next(20)]));
+                own.Add(new Proposed(++number, null, new byte[random.Next(20)]));
             if (!TryHandOn(own, leader, random, attempt, ref part, taken))
             {
                 own.TakeBackAll();
@@ -42,7 +42,7 @@ public sealed class ForwardingTests
     {
         var own = new OwnCommands();
         for (int number = 1; number <= 10; number++)
-            own.Add(new Proposal(number, EntryKind.Command, new byte[10]));
+            own.Add(new Proposed(number, null, new byte[10]));
 
         Assert.Equal([1, 2, 3], TakeAll());
         own.OnCommitted(1);
@@ -89,7 +89,7 @@ public sealed class ForwardingTests
     private static WeakReference AddOne(OwnCommands own)
     {
         byte[] payload = new byte[10];
-        own.Add(new Proposal(1, EntryKind.Command, payload));
+        own.Add(new Proposed(1, null, payload));
         return new WeakReference(payload);
     }
 

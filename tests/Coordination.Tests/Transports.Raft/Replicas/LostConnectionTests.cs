@@ -1,3 +1,4 @@
+using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Tests.Ensemble;
 using Coordination.Transports;
@@ -113,29 +114,51 @@ public sealed class LostConnectionTests
         await world.StopAllAsync();
     });
 
-    /// <summary>A leader that is cut off takes clients for a moment longer, and cannot commit what they ask.</summary>
-    [Fact]
-    public Task A_session_is_not_moved_back_to_a_replica_that_its_client_has_given_up() =>
+    /// <summary>Its client may have checked by then, with a new session, that it has not happened.</summary>
+    [Theory, InlineData(true), InlineData(false)]
+    public Task The_write_of_a_client_that_was_disconnected_is_not_made_after_an_outage(bool leads) =>
         Simulation.RunAsync(2, async simulation =>
     {
         var world = new MemberWorld(simulation);
-        for (byte id = 1; id <= 3; id++)
-            world.Start(id, 1, 2, 3);
-        await world.PassAsync(3_000);
-        byte leader = world.Replicas.Single(replica => replica.Value.Ensemble.Mode == "leader").Key;
-        byte other = (byte)(leader % 3 + 1);
+        await world.StartThreeAsync();
+        byte cutOff = leads ? world.Leader : (byte)(world.Leader % 3 + 1);
+        var sink = new RecordingSink();
+        using ITransportConnection writer = world.TransportOf(cutOff).Open(sink);
+        writer.Connect(new ConnectRequest(SessionId.None, default, 30_000, default, AcceptsReadOnly: false));
+        await world.PassAsync(200);
+
+        world.CutOff(cutOff);
+        writer.Send(new RequestHeader(1, 0), new CreateRequest("/late", default, Acl.Open, CreateMode.Persistent));
+        await world.PassAsync(5_000);
+        Assert.Equal(["connected", "Disconnected"], sink.Told);
+        world.Network.Heal();
+        await world.PassAsync(5_000);
+
+        await using (CoordinationClient client = await world.ConnectAsync("a", cutOff))
+        {
+            await client.CreateAsync("/new");
+            Assert.Null(await client.ExistsAsync("/late"));
+        }
+
+        await world.StopAllAsync();
+    });
+
+    /// <summary>A replica that is cut off takes clients for a moment longer, and cannot commit what they ask.</summary>
+    [Theory, InlineData(true), InlineData(false)]
+    public Task A_session_is_not_moved_back_to_a_replica_that_its_client_has_given_up(bool leads) =>
+        Simulation.RunAsync(2, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte cutOff = leads ? world.Leader : (byte)(world.Leader % 3 + 1);
+        byte other = (byte)(cutOff % 3 + 1);
         var asked = new ConnectRequest(SessionId.None, default, 30_000, default, AcceptsReadOnly: false);
         (RecordingSink first, _) = await OpenAsync(other);
         ConnectResponse session = first.Connected!.Value; // Not null: it is open.
         asked = asked with { Session = session.Session, Password = session.Password };
 
-        for (byte id = 1; id <= 3; id++)
-        {
-            world.Network.Cut(leader, id);
-            world.Network.Cut(id, leader);
-        }
-
-        (RecordingSink abandoned, ITransportConnection connection) = await OpenAsync(leader);
+        world.CutOff(cutOff);
+        (RecordingSink abandoned, ITransportConnection connection) = await OpenAsync(cutOff);
         connection.Dispose();
         Assert.Null(abandoned.Connected);
         await world.PassAsync(5_000);
@@ -144,7 +167,7 @@ public sealed class LostConnectionTests
         world.Network.Heal();
         await world.PassAsync(5_000);
 
-        Assert.Equal("follower", world.Replicas[leader].Ensemble.Mode);
+        Assert.Equal("follower", world.Replicas[cutOff].Ensemble.Mode);
         Assert.Null(good.Closed);
         await world.StopAllAsync();
 

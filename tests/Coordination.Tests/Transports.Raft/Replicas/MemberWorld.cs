@@ -113,6 +113,16 @@ internal sealed class MemberWorld(Simulation simulation)
             _machines.Remove(id);
     }
 
+    /// <summary>Cuts all links of a replica, in both directions.</summary>
+    public void CutOff(byte id)
+    {
+        foreach (byte other in Replicas.Keys)
+        {
+            Network.Cut(id, other);
+            Network.Cut(other, id);
+        }
+    }
+
     public async Task StopAllAsync()
     {
         foreach (byte id in Replicas.Keys.ToArray())

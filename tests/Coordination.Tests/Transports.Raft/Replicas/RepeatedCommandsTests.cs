@@ -1,4 +1,3 @@
-using Coordination.Raft;
 using Coordination.Transports.Raft.Replicas;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -38,7 +37,7 @@ public sealed class RepeatedCommandsTests
     private void Add(params long[] numbers)
     {
         foreach (long number in numbers)
-            _own.Add(new Proposal(number, EntryKind.Command, new byte[1]));
+            _own.Add(new Proposed(number, null, new byte[1]));
     }
 
     // Each message has one command.

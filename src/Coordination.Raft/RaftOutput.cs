@@ -57,7 +57,10 @@ internal abstract record RaftOutput
     /// there, the follower's replica passes a <see cref="SnapshotReceived"/> of this term to its core. Pass
     /// <see cref="RaftInput.SnapshotSent"/> when the transfer ends, successfully or not.
     /// </summary>
-    public sealed record SendSnapshot(byte Peer, long Term) : RaftOutput;
+    /// <param name="Peer">The follower.</param>
+    /// <param name="Term">The term of this leader.</param>
+    /// <param name="LogStart">The index before the entries in memory. An older snapshot does not help.</param>
+    public sealed record SendSnapshot(byte Peer, long Term, long LogStart) : RaftOutput;
 
     /// <summary>
     /// A read that waits for this token may be answered as soon as the entry with this index is applied here.

@@ -134,6 +134,6 @@ internal static class Replicator
         if (!peer.IsActive)
             return;
         peer.AwaitSnapshot();
-        state.Tell(new RaftOutput.SendSnapshot(peer.Id, state.Term));
+        state.Tell(new RaftOutput.SendSnapshot(peer.Id, state.Term, state.Log.Start.Index));
     }
 }

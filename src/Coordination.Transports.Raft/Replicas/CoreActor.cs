@@ -280,7 +280,7 @@ internal sealed class CoreActor(
                 levels.Follow(core);
                 break;
             case RaftOutput.SendSnapshot send:
-                parts.Sender.Post(new SnapshotSenderMessage(send.Peer, send.Term, null));
+                parts.Sender.Post(new SnapshotSenderMessage(send.Peer, send.Term, null, send.LogStart));
                 break;
         }
     }

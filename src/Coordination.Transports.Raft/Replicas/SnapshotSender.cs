@@ -41,6 +41,9 @@ internal sealed partial class SnapshotSender(
     // The number of transfers to a replica that have failed in a row, for any reason.
     private readonly Dictionary<byte, int> _failures = [];
 
+    // The requests for a new snapshot since the last transfer began. Each doubles the time until the next one.
+    private int _requests;
+    private long _requestedAt;
     private volatile bool _isSending;
 
     /// <summary>Whether a transfer is running. Any thread may ask.</summary>
@@ -53,7 +56,7 @@ internal sealed partial class SnapshotSender(
             if (message.Wanted is { } wanted)
                 Continue(message.Peer, wanted);
             else if (message.Term > 0)
-                Begin(message.Peer, message.Term);
+                Begin(message.Peer, message.Term, message.LogStart);
             else if (_sendings.TryGetValue(message.Peer, out Sending? lost))
                 GiveUp(message.Peer, lost, "the connection broke"); // A part may be lost.
         }
@@ -72,7 +75,7 @@ internal sealed partial class SnapshotSender(
         _isSending = _sendings.Count > 0;
     }
 
-    private void Begin(byte peer, long term)
+    private void Begin(byte peer, long term, long logStart)
     {
         if (_sendings.Remove(peer, out Sending? old))
         {
@@ -80,21 +83,26 @@ internal sealed partial class SnapshotSender(
             CountFailure(peer, old, "the replica needs another one");
         }
 
-        if (TryOpenNewest(peer, term) is not { } sending)
+        if (TryOpenNewest(peer, term, logStart) is not { } sending)
         {
             parts.Core.Post(new CoreMessage(new RaftInput.SnapshotSent(peer)));
             return;
         }
 
+        _requests = 0;
         _sendings.Add(peer, sending);
         Continue(peer, sending, 0);
     }
 
-    private Sending? TryOpenNewest(byte peer, long term)
+    private Sending? TryOpenNewest(byte peer, long term, long logStart)
     {
         try
         {
-            return files.List().Select(position => TryOpen(term, position)).FirstOrDefault(found => found is not null);
+            Sending? newest = files.List().Where(position => position.Index >= logStart)
+                .Select(position => TryOpen(term, position)).FirstOrDefault(found => found is not null);
+            if (newest is null && time.GetElapsedTime(_requestedAt) >= Patience * (1 << _requests))
+                RequestSnapshot(); // The last one could not be written, and without writes no other becomes due.
+            return newest;
         }
         catch (StorageException error) when (error.LacksHandles)
         {
@@ -189,7 +197,13 @@ internal sealed partial class SnapshotSender(
         }
 
         if (isExcluded)
-            parts.Applier.Post(ApplierMessage.TakeSnapshot.Instance);
+            RequestSnapshot();
+    }
+
+    private void RequestSnapshot()
+    {
+        (_requestedAt, _requests) = (time.GetTimestamp(), Math.Min(_requests + 1, MostDoublings));
+        parts.Applier.Post(ApplierMessage.TakeSnapshot.Instance);
     }
 
     private void Send(byte peer, Sending sending, long offset)

@@ -9,4 +9,6 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="Peer">The replica that lacks entries.</param>
 /// <param name="Term">The term of the leader, to start a transfer; otherwise 0.</param>
 /// <param name="Wanted">The request for the next part; null if there is none.</param>
-internal readonly record struct SnapshotSenderMessage(byte Peer, long Term, PeerMessage.SnapshotWanted? Wanted);
+/// <param name="LogStart">The least index of a snapshot with which a transfer may start.</param>
+internal readonly record struct SnapshotSenderMessage(
+    byte Peer, long Term, PeerMessage.SnapshotWanted? Wanted, long LogStart = 0);

@@ -57,7 +57,7 @@ public sealed class LeaderTests
         core.Receive(2, new AppendAnswer(2, 30_002));
         core.Step(new RaftInput.SnapshotReady(12_000));
         core.Receive(3, new AppendRejection(2, 30_001, new(1, 1)));
-        Assert.Equal(new RaftOutput.SendSnapshot(3, 2), core.Told.OfType<RaftOutput.SendSnapshot>().Single());
+        Assert.Equal(new RaftOutput.SendSnapshot(3, 2, 2_000), core.Told.OfType<RaftOutput.SendSnapshot>().Single());
 
         core.Step(new RaftInput.SnapshotReady(30_000));
         core.Step(new RaftInput.SnapshotSent(3));

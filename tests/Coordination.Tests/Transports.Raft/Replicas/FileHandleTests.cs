@@ -36,6 +36,23 @@ public sealed class FileHandleTests
         Assert.Equal(1, Count(worlds, EventIds.SnapshotDamaged));
     });
 
+    /// <summary>Without writes no other snapshot becomes due.</summary>
+    [Fact]
+    public Task A_leader_tries_again_to_write_the_snapshot_that_replaces_an_unreadable_one() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest[] worlds = await CatchUpAsync(simulation, bytes: 900_000, static worlds =>
+        {
+            foreach (SimulatedDisk disk in new[] { worlds[0].Disk, worlds[1].Disk })
+            {
+                disk.LacksHandles = Count(worlds, EventIds.SnapshotDamaged) > 0;
+                disk.Files[disk.Files.Keys.Max()!].IsUnreadable = true; // Not null: it has files.
+            }
+        });
+
+        Assert.Equal(1, Count(worlds, EventIds.NoRoomForSnapshot));
+    });
+
     [Theory]
     [InlineData(0)]
     [InlineData(900_000)]

@@ -68,7 +68,7 @@ public sealed partial class CoordinationEnsemble
             state.Sessions.LetGo(attach, zxid);
     });
 
-    /// <summary>Serves clients, if it may and does not yet. Each session counts as heard now.</summary>
+    /// <summary>Serves clients, if it may and does not yet. The outage counts against no session.</summary>
     /// <returns>Whether it began.</returns>
     internal bool TryResume()
     {
@@ -81,7 +81,7 @@ public sealed partial class CoordinationEnsemble
             _state.IsSuspended = false;
             if (!_state.IsOneOfSeveral)
                 _state.Sessions.Adopt();
-            _state.Sessions.MarkAllHeard();
+            _state.Sessions.Continue();
             woken = _state.TakeWoken();
         }
 

@@ -235,6 +235,8 @@ internal sealed class ServingState
     /// <summary>Disconnects all clients.</summary>
     public void Suspend()
     {
+        if (!IsSuspended)
+            Sessions.Interrupt();
         IsSuspended = true;
         Connections.CloseAll(CloseReason.Disconnected);
     }

@@ -34,6 +34,12 @@ internal sealed class ServedSession(SessionId id, int timeoutMs) : IIndexed
     /// <summary>The first tick after it was last heard from.</summary>
     public long HeardTick { get; set; }
 
+    /// <summary>
+    /// For how many ticks it had been silent when the last outage of the replica began. Null if it had a connection
+    /// then, or if its client has come back since.
+    /// </summary>
+    public long? SilentTicks { get; set; }
+
     /// <summary>How many ticks after <see cref="HeardTick"/> it expires.</summary>
     public int TimeoutTicks { get; set; }
 

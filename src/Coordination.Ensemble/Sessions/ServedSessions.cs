@@ -125,6 +125,7 @@ internal sealed class ServedSessions
             return;
         }
 
+        HearReturning(request);
         SessionId id = known?.Id ?? new SessionId((OfReaders << ReplicaAt) | ++_readers);
         int timeoutMs = known?.TimeoutMs ?? Granted(request.TimeoutMs);
         var session = new ServedSession(id, timeoutMs) { IsReadOnly = true };
@@ -270,11 +271,18 @@ internal sealed class ServedSessions
         session.Connection?.Close(why);
     }
 
-    /// <summary>All sessions count as heard now, as no client could be heard before.</summary>
-    public void MarkAllHeard()
+    /// <summary>Begins a time in which no client can be heard. Call it before the connections are closed.</summary>
+    public void Interrupt()
     {
         foreach (ServedSession session in _sessions.Values)
-            _expiry.Renew(session);
+            _expiry.Interrupt(session);
+    }
+
+    /// <inheritdoc cref="SessionExpiry.Continue" />
+    public void Continue()
+    {
+        foreach (ServedSession session in _sessions.Values)
+            _expiry.Continue(session);
     }
 
     /// <summary>
@@ -306,8 +314,7 @@ internal sealed class ServedSessions
         isRemembered || PlantedBugs.IsOn(PlantedBugs.RetryIsDoneAgain);
 
     /// <summary>
-    /// A returning client is alive, even if the log has no room to resume its session. It gets no answer here, so its
-    /// leases are not extended.
+    /// A returning client is alive, even if the log cannot resume its session. Its leases are not extended by that.
     /// </summary>
     private void HearReturning(in ConnectRequest request)
     {

@@ -57,18 +57,28 @@ internal sealed class SessionExpiry(int tickMs)
     /// Counts a session as heard a number of ticks from now, unless its client is heard before. Another replica may
     /// still hear the client.
     /// </summary>
-    public void MarkHeardLater(ServedSession session, long ticks)
+    public void MarkHeardLater(ServedSession session, long ticks) => Move(session, _now + ticks);
+
+    /// <summary>Notes the silence of a session without a connection, before an outage of the replica.</summary>
+    public void Interrupt(ServedSession session) => session.SilentTicks =
+        session is { Connection: null, IsHeard: false } && session.HeardTick < _now ? _now - session.HeardTick : null;
+
+    /// <summary>
+    /// Ends an outage of the replica. A session that the outage has disconnected counts as heard now. The silence of
+    /// the others continues, or repeated outages would keep the session of a dead client for ever.
+    /// </summary>
+    public void Continue(ServedSession session)
     {
-        if (!_buckets[session.Bucket].Remove(session))
-            return;
-        session.IsHeard = false;
-        session.HeardTick = _now + ticks;
-        Put(session);
+        if (session.SilentTicks is { } silent)
+            Move(session, _now - Math.Min(silent, session.TimeoutTicks - 1));
+        else
+            Renew(session);
     }
 
     /// <summary>Counts a session as heard now, although its client may not have been.</summary>
     public void Renew(ServedSession session)
     {
+        session.SilentTicks = null;
         if (session.HeardTick <= _now)
             MarkHeard(session);
     }
@@ -76,14 +86,7 @@ internal sealed class SessionExpiry(int tickMs)
     /// <summary>
     /// Makes a session due at the next tick, whenever it was heard. Does nothing if the session is over.
     /// </summary>
-    public void MakeDue(ServedSession session)
-    {
-        if (!_buckets[session.Bucket].Remove(session))
-            return;
-        session.IsHeard = false;
-        session.HeardTick = _now + 1 - session.TimeoutTicks;
-        Put(session);
-    }
+    public void MakeDue(ServedSession session) => Move(session, _now + 1 - session.TimeoutTicks);
 
     public void Remove(ServedSession session)
     {
@@ -129,6 +132,15 @@ internal sealed class SessionExpiry(int tickMs)
             bucket.Remove(session);
             Put(session);
         }
+    }
+
+    private void Move(ServedSession session, long heardTick)
+    {
+        if (!_buckets[session.Bucket].Remove(session))
+            return;
+        session.IsHeard = false;
+        session.HeardTick = heardTick;
+        Put(session);
     }
 
     private void Put(ServedSession session)

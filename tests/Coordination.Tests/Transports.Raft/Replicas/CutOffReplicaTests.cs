@@ -24,12 +24,7 @@ public sealed class CutOffReplicaTests
         byte served = leads ? world.Leader : (byte)(world.Leader % 3 + 1);
         await using BareConnection idle = await ConnectAsync(simulation, world.TransportOf(served));
 
-        for (byte id = 1; id <= 3; id++)
-        {
-            world.Network.Cut(id, served);
-            world.Network.Cut(served, id);
-        }
-
+        world.CutOff(served);
         await world.PassAsync(PatienceMs);
 
         Assert.Equal(CloseReason.Disconnected, idle.Closed);
@@ -142,6 +137,51 @@ public sealed class CutOffReplicaTests
         Assert.NotNull(refused.Closed);
         Assert.NotNull(await witness.ExistsAsync("/mine"));
         await witness.DisposeAsync();
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task Repeated_outages_do_not_keep_the_session_of_a_dead_client() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte leader = world.Leader;
+        byte served = (byte)(leader % 3 + 1);
+        await (await ConnectAsync(simulation, world.TransportOf(served))).DisposeAsync();
+
+        // It serves for about 11 s of each round, and the time-out is 40 s.
+        var sessions = new List<int>();
+        for (int round = 0; round < 4; round++)
+        {
+            world.CutOff(served);
+            await world.PassAsync(5_000);
+            world.Network.Heal();
+            await world.PassAsync(10_000);
+            sessions.Add(world.Replicas[leader].Ensemble.SessionCount);
+        }
+
+        Assert.Equal([1, 1, 1, 0], sessions);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_client_that_it_has_disconnected_has_a_whole_time_out_to_come_back() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte leader = world.Leader;
+        byte served = (byte)(leader % 3 + 1);
+        await using BareConnection idle = await ConnectAsync(simulation, world.TransportOf(served));
+        await world.PassAsync(30_000);
+
+        world.CutOff(served);
+        await world.PassAsync(5_000);
+        world.Network.Heal();
+        await world.PassAsync(39_000);
+
+        Assert.Equal(1, world.Replicas[leader].Ensemble.SessionCount);
         await world.StopAllAsync();
     });
 

@@ -32,6 +32,15 @@ internal interface IPeers : IAsyncDisposable
     void Answer(ReplicaIdentity stranger, PeerMessage message);
 
     /// <summary>
+    /// Receives nothing more, and still sends what waits. Other replicas then try the other addresses that they know
+    /// for this number.
+    /// </summary>
+    void StopListening()
+    {
+        // Only a real network has addresses.
+    }
+
+    /// <summary>
     /// Closes all connections, and makes no others. The other replicas notice this at once. It does not wait.
     /// </summary>
     void Close();

@@ -62,6 +62,13 @@ internal static class PeerAddress
         }
     }
 
+    /// <summary>
+    /// Creates a socket for an address. For IPv4 it is not a dual one, so that tools show the address as it was given.
+    /// </summary>
+    public static Socket SocketFor(IPEndPoint address) => address.AddressFamily == AddressFamily.InterNetwork
+        ? new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp)
+        : new Socket(SocketType.Stream, ProtocolType.Tcp);
+
     private const int MostHostCharacters = 255; // The limit of the DNS.
 
     private static bool TrySplit(string address, out string host, out int port)

@@ -45,6 +45,7 @@ internal sealed class PeerLink(
     private int _losses;
     private string? _found;
     private long _usedAt;
+    private bool _hasDialledBeforeJoining;
 
     /// <summary>How the other replica has dialled. That address is tried as well.</summary>
     public Sighting? Seen
@@ -82,7 +83,7 @@ internal sealed class PeerLink(
         long bytes = messages.Sum(static message => (long)PeerCodec.MostBytesOf(message));
         try
         {
-            if (HasEnded())
+            if (HasEnded() || HasJoinedSince())
                 HangUp();
             if (_stream is not null || TryDial())
                 Send(messages);
@@ -107,20 +108,30 @@ internal sealed class PeerLink(
         && socket.Poll(0, SelectMode.SelectRead)
         && socket.Available == 0; // Readable without data: closed.
 
+    /// <summary>
+    /// Whether this replica has joined a cluster since it dialled. The other side knows it by its hello, and would
+    /// never tell a replica without a cluster that it was removed.
+    /// </summary>
+    private bool HasJoinedSince() => _hasDialledBeforeJoining && links.Self().Replica.HasJoined;
+
     private bool TryDial()
     {
         if (_refusedAt != 0 && links.Time.GetElapsedTime(_refusedAt) < Pause)
             return false;
         _outage.Try();
         ActorThread.HandOn(); // Connecting may block.
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        _socket = socket;
         string[] known = KnownAddresses();
         int turn = _turn++ % known.Length;
         _address = known[turn];
-        Connect(socket, PeerAddress.Resolve(_address, _losses / known.Length, _lookups.Find), links.Patience);
+        IPEndPoint endPoint = PeerAddress.Resolve(_address, _losses / known.Length, _lookups.Find);
+        Socket socket = _socket = PeerAddress.SocketFor(endPoint);
+        if (IsOver)
+            return false;
+        socket.NoDelay = true;
+        Connect(socket, endPoint, links.Patience);
         socket.SendTimeout = socket.ReceiveTimeout = (int)links.Patience.TotalMilliseconds;
         PeerHello self = links.Self();
+        _hasDialledBeforeJoining = !self.Replica.HasJoined;
         // The host name is unknown at any other address. The certificate with which the replica has dialled counts too.
         _stream = IsConfigured && addresses.Contains(_address)
             ? links.Security.Dial(socket, self, peer, _address)
@@ -223,8 +234,10 @@ internal sealed class PeerLink(
 
     private void Lose(Exception error)
     {
+        // Messages are dropped during the pause. After a broken connection they are the ones that make up for the loss.
+        if (_stream is null)
+            _refusedAt = Math.Max(1, links.Time.GetTimestamp());
         HangUp();
-        _refusedAt = Math.Max(1, links.Time.GetTimestamp());
         _losses++;
         // The hello or the certificate of the other side was wrong. A broken connection has another exception inside.
         bool isRefused = error is IOException { InnerException: null or AuthenticationException }

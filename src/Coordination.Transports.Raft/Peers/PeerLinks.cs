@@ -32,6 +32,11 @@ internal sealed record PeerLinks(
     /// <summary>See <see cref="RaftReplicaOptions.FindAddress"/>.</summary>
     public Func<byte, string?>? FindAddress { get; init; }
 
+    /// <summary>
+    /// Whether another replica than this one is the member with its number. Then its end says nothing about the member.
+    /// </summary>
+    public Func<ReplicaIdentity, bool> IsStranger { get; init; } = static _ => false;
+
     /// <summary>The reason why a connection was closed, for the log.</summary>
     public string Describe(Exception error)
     {

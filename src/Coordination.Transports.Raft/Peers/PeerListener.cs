@@ -30,7 +30,7 @@ internal sealed class PeerListener : IDisposable
     {
         (_self, _links, _scheduler) = (self, links, scheduler);
         _refused = new RefusedConnections(links.Time);
-        _socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        _socket = PeerAddress.SocketFor(address);
         try
         {
             _socket.Bind(address);
@@ -168,7 +168,7 @@ internal sealed class PeerListener : IDisposable
         }
 
         socket.Dispose();
-        if (wasCurrent && !_isOver)
+        if (wasCurrent && !_isOver && !_links.IsStranger(peer))
             _links.Receiver.OnUnreachable(peer.ReplicaId); // The peer's process has probably ended.
     }
 }

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Coordination.Raft.Members;
+using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
 using Microsoft.Extensions.Logging;
@@ -39,14 +40,19 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     public void CheckOwnAddress() => AtOwnAddress((security, address) =>
     {
         IPEndPoint own = OwnAddress(security, address);
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            socket.Bind(own);
+            Try(own);
         }
         catch (SocketException error) when (MayListenEverywhere(error, address, security))
         {
-            socket.Bind(new IPEndPoint(PeerAddress.All, own.Port));
+            Try(new IPEndPoint(PeerAddress.All, own.Port));
+        }
+
+        static void Try(IPEndPoint endPoint)
+        {
+            using Socket socket = PeerAddress.SocketFor(endPoint);
+            socket.Bind(endPoint);
         }
     });
 
@@ -81,6 +87,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         {
             Tick = options.Tick,
             FindAddress = id => options.FindAddress?.Invoke(id) ?? _found.GetValueOrDefault(id),
+            IsStranger = replica => _routes.GetValueOrDefault(replica.ReplicaId)?.LeadsTo(replica) == false,
         };
         if (Patience is { } patience)
             _links = _links with { Patience = patience };
@@ -114,8 +121,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
                 string[] addresses = AddressesOf(other, route?.Member.Address);
                 if (addresses.Length == 0)
                     continue; // It had no cluster before. Its address is known when it dials.
-                Drop(routes, other.Id);
-                routes.Add(other.Id, new Route(other, NewLink(other.Id, addresses)));
+                Replace(routes, other.Id, other, addresses);
             }
 
             _routes = routes;
@@ -133,12 +139,8 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
             var routes = new Dictionary<byte, Route>(_routes);
             foreach (RaftPeer peer in found.Where(peer => _found.GetValueOrDefault(peer.Id) != peer.Address))
             {
-                if (routes.TryGetValue(peer.Id, out Route? route) && route.Member != default)
-                    continue;
-                Drop(routes, peer.Id);
-                PeerLink link = NewLink(peer.Id, [peer.Address]);
-                link.Seen = route?.Link.Seen; // The found address may be out of date.
-                routes.Add(peer.Id, new Route(default, link));
+                if (!routes.TryGetValue(peer.Id, out Route? route) || route.Member == default)
+                    Replace(routes, peer.Id, default, [peer.Address]);
             }
 
             (_routes, _found) = (routes, found.ToDictionary(peer => peer.Id, peer => peer.Address));
@@ -166,6 +168,8 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         link?.Send(message);
     }
 
+    public void StopListening() => _listener?.Dispose();
+
     public void Close() => StopAll();
 
     public async ValueTask DisposeAsync()
@@ -180,7 +184,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
 
     private PeerLink[] StopAll()
     {
-        _listener?.Dispose();
+        StopListening();
         PeerLink[] all;
         lock (_gate)
         {
@@ -209,21 +213,26 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         {
             if (!_routes.TryGetValue(from.ReplicaId, out Route? route))
             {
-                route = new Route(default, NewLink(from.ReplicaId, seen));
+                route = new Route(default, NewLink(from.ReplicaId, [address], seen));
                 _routes = new Dictionary<byte, Route>(_routes) { [from.ReplicaId] = route };
             }
 
-            route.Link.Seen = seen;
+            // A stranger with a cluster may have replaced the member, and may lead. One without only waits to be added.
+            if (route.LeadsTo(from) || from.HasJoined)
+                route.Link.Seen = seen;
             if (!route.LeadsTo(from))
                 Meet(from, seen);
         }
     }
 
+    // The failures of this link are not reported, because they would count against the member with the same number.
     private void Meet(ReplicaIdentity stranger, Sighting seen)
     {
         if (_strangers.Remove(stranger.ReplicaId, out var earlier))
             End(earlier.Link);
-        _strangers.Add(stranger.ReplicaId, (stranger.Incarnation, NewLink(stranger.ReplicaId, seen)));
+        PeerLinks unheard = _links! with { Receiver = new PeerSwitch() }; // Not null after the start.
+        _strangers.Add(
+            stranger.ReplicaId, (stranger.Incarnation, NewLink(stranger.ReplicaId, [seen.Address], seen, unheard)));
     }
 
     // The address in the options may be newer than the cluster's, for example after all members have moved. It is older
@@ -238,11 +247,9 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         return [.. all.Where(address => address.Length > 0).Distinct(StringComparer.Ordinal)];
     }
 
-    private PeerLink NewLink(byte id, Sighting seen) => NewLink(id, [seen.Address], seen);
-
-    private PeerLink NewLink(byte id, string[] addresses, Sighting? seen = null)
+    private PeerLink NewLink(byte id, string[] addresses, Sighting? seen = null, PeerLinks? links = null)
     {
-        var link = new PeerLink(id, addresses, _links!, _scheduler, Tell) // Not null after the start.
+        var link = new PeerLink(id, addresses, links ?? _links!, _scheduler, Tell) // Not null after the start.
         {
             Seen = seen,
             IsConfigured = seen is null || options.FixedPeers,
@@ -253,10 +260,13 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         return link;
     }
 
-    private void Drop(Dictionary<byte, Route> routes, byte id)
+    private void Replace(Dictionary<byte, Route> routes, byte id, Member member, string[] addresses)
     {
-        if (routes.Remove(id, out Route? route))
-            End(route.Link);
+        if (routes.Remove(id, out Route? old))
+            End(old.Link);
+        PeerLink link = NewLink(id, addresses);
+        link.Seen = old?.Link.Seen; // The addresses may be out of date, and the other replica does not dial again.
+        routes.Add(id, new Route(member, link));
     }
 
     private void End(PeerLink link)

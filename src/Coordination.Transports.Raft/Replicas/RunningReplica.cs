@@ -370,8 +370,10 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         _parts?.Stop();
         bool isRemoved = failure is StorageException { Fault: StorageFault.Removed };
         // The application may dispose the replica much later, and the others would wait for it until then. One that is
-        // no member of their cluster stays connected: that shows the others which replicas are wrong.
-        if (failure is not StorageException { Fault: StorageFault.Removed or StorageFault.Foreign })
+        // of another cluster stays connected: that shows the others which replicas are wrong.
+        if (isRemoved)
+            _peers.StopListening();
+        else if (failure is not StorageException { Fault: StorageFault.Foreign })
             _peers.Close();
         if (isRemoved)
             Log.Removed(_logger, failure.Message);

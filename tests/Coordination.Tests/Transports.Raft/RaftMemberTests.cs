@@ -25,7 +25,9 @@ public sealed class RaftMemberTests : IDisposable
         Assert.NotNull(replicas[0].Ensemble.Failure);
         await replicas[0].DisposeAsync();
 
-        var moved = new RaftPeer(2, _members[4].Address);
+        // It still dials from 127.0.0.1, so the others cannot answer at the address that they see.
+        string host = OperatingSystem.IsMacOS() ? "127.0.0.1" : "127.0.0.2";
+        var moved = new RaftPeer(2, _members[4].Address.Replace("127.0.0.1", host, StringComparison.Ordinal));
         await replicas[1].DisposeAsync();
         await using RaftReplica second = Start(moved, [Founders[0], moved, Founders[2]]);
         await second.AddMemberAsync(moved);
@@ -36,10 +38,33 @@ public sealed class RaftMemberTests : IDisposable
         await replicas[2].DisposeAsync();
     }
 
-    private RaftReplica Start(RaftPeer member, RaftPeer[] members) => RaftReplica.Start(
+    /// <summary>The options of the first member still name the address of the removed one.</summary>
+    [Fact]
+    public async Task A_removed_member_that_still_runs_does_not_get_the_messages_for_its_successor()
+    {
+        RaftReplica first = Start(_members[0], _members[..1]);
+        await (await CoordinationClient.ConnectAsync(first.Transport)).DisposeAsync();
+        await using RaftReplica removed = Start(_members[1], _members[..2]);
+        await first.AddMemberAsync(_members[1]);
+        await first.RemoveMemberAsync(2);
+        var failed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using (removed.Failed.Register(failed.SetResult))
+            await failed.Task;
+        var successor = new RaftPeer(2, _members[2].Address);
+        await using RaftReplica second = Start(successor, [_members[0], successor], folder: "successor");
+        await first.AddMemberAsync(successor);
+
+        await first.DisposeAsync();
+        await using RaftReplica again = Start(_members[0], _members[..2]);
+
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(second.Transport);
+        Assert.Equal("/a", await client.CreateAsync("/a"));
+    }
+
+    private RaftReplica Start(RaftPeer member, RaftPeer[] members, string? folder = null) => RaftReplica.Start(
         new RaftReplicaOptions
         {
-            Directory = Path.Combine(_directory, $"{member.Id}"),
+            Directory = Path.Combine(_directory, folder ?? $"{member.Id}"),
             Replica = member.Id,
             Peers = members,
             PeerSecret = "secret",

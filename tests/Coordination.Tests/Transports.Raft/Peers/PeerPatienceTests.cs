@@ -46,7 +46,7 @@ public sealed class PeerPatienceTests : IAsyncDisposable
     [Fact]
     public async Task One_that_reads_no_more()
     {
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(_other.LocalEndpoint);
         using Socket frozen = await _other.AcceptSocketAsync();
         socket.SendTimeout = 100;
@@ -61,7 +61,7 @@ public sealed class PeerPatienceTests : IAsyncDisposable
     [Fact]
     public async Task One_that_dials_and_says_nothing()
     {
-        using var silent = new TcpClient();
+        using var silent = new TcpClient(AddressFamily.InterNetwork);
         await silent.ConnectAsync(IPEndPoint.Parse(_self.Address));
 
         Assert.Equal(0, await silent.GetStream().ReadAsync(new byte[1]));

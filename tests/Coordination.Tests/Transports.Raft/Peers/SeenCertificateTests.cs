@@ -44,6 +44,12 @@ public sealed class SeenCertificateTests : IDisposable
     public async Task A_member_whose_addition_was_missed_is_answered() =>
         Assert.True(await IsAnsweredAsync(known: null));
 
+    /// <summary>Replica 1 catches up, and learns of the addition before it learns of the move.</summary>
+    [Fact]
+    public async Task A_member_that_has_moved_is_answered_after_an_older_address_has_become_known() =>
+        Assert.True(await IsAnsweredAsync(known: null, afterwards: first => first.Connect(
+            new Membership([new Member(2, default, MemberRoles.Voter, Left.Address)]))));
+
     [Fact]
     public async Task A_replica_with_the_number_of_another_member_is_answered() =>
         Assert.True(await IsAnsweredAsync(Left, first => first.Connect(
@@ -54,7 +60,7 @@ public sealed class SeenCertificateTests : IDisposable
     {
         using X509Certificate2 shown = _second;
 
-        Assert.False(await IsAnsweredAsync(known: null, afterwards: () => _second = _authority.Issue("CN=other.test")));
+        Assert.False(await IsAnsweredAsync(known: null, afterwards: _ => _second = _authority.Issue("CN=other.test")));
     }
 
     [Fact]
@@ -70,34 +76,34 @@ public sealed class SeenCertificateTests : IDisposable
     }
 
     private async Task<bool> IsAnsweredAsync(
-        RaftPeer? known, Action<TcpPeers>? prepare = null, Action? afterwards = null, bool isStranger = false)
+        RaftPeer? known, Action<TcpPeers>? prepare = null, Action<TcpPeers>? afterwards = null, bool isStranger = false)
     {
-        var (atFirst, atSecond) = (new Messages(), new Messages());
+        var (atFirst, atSecond) = (new RecordingReceiver(), new RecordingReceiver());
         await using TcpPeers first =
             Start(1, known is null ? [_members[0]] : [_members[0], known], () => _first, _targetHost, atFirst);
         await using TcpPeers second = Start(2, _members[..2], () => _second, targetHost: null, atSecond);
         prepare?.Invoke(first);
         second.Send(1, Ping);
-        ReplicaIdentity from = await atFirst.Sender;
-        afterwards?.Invoke();
+        await atFirst.First;
+        afterwards?.Invoke(first);
 
         // There are at most two addresses to try.
-        for (int attempt = 0; attempt < 2 && !atSecond.Sender.IsCompleted; attempt++)
+        for (int attempt = 0; attempt < 2 && !atSecond.First.IsCompleted; attempt++)
         {
             Task loss = atFirst.NextLossAsync();
             if (isStranger)
-                first.Answer(from, Ping);
+                first.Answer(atFirst.Sender, Ping);
             else
                 first.Send(2, Ping);
-            await Task.WhenAny(atSecond.Sender, loss);
+            await Task.WhenAny(atSecond.First, loss);
             _time.Advance(TimeSpan.FromSeconds(1));
         }
 
-        return atSecond.Sender.IsCompleted;
+        return atSecond.First.IsCompleted;
     }
 
     private TcpPeers Start(
-        byte id, RaftPeer[] members, Func<X509Certificate2> certificate, string? targetHost, Messages receiver)
+        byte id, RaftPeer[] members, Func<X509Certificate2> certificate, string? targetHost, IPeerReceiver receiver)
     {
         var tls = new PeerTlsOptions
         {
@@ -110,23 +116,5 @@ public sealed class SeenCertificateTests : IDisposable
         var identity = new ReplicaIdentity(id, Guid.NewGuid(), default);
         peers.Start(receiver, () => identity);
         return peers;
-    }
-
-    private sealed class Messages : IPeerReceiver
-    {
-        private readonly TaskCompletionSource<ReplicaIdentity> _sender =
-            new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        private readonly SemaphoreSlim _losses = new(0);
-
-        public Task<ReplicaIdentity> Sender => _sender.Task.WaitAsync(TestContext.Current.CancellationToken);
-
-        public Task NextLossAsync() => _losses.WaitAsync(TestContext.Current.CancellationToken);
-
-        public void OnMessage(ReplicaIdentity from, PeerMessage message) => _sender.TrySetResult(from);
-
-        public void OnUnreachable(byte peer) => _losses.Release();
-
-        public void OnOtherCluster(byte peer) => Assert.Fail("There is no cluster.");
     }
 }

@@ -60,7 +60,7 @@ public sealed class StrangerTests : IAsyncDisposable
 
     private async Task CheckRefusedAsync(byte[] hello, string reason)
     {
-        using var stranger = new TcpClient();
+        using var stranger = new TcpClient(AddressFamily.InterNetwork);
         await stranger.ConnectAsync(_port);
         EndPoint? own = stranger.Client.LocalEndPoint;
         await stranger.GetStream().WriteAsync(hello);

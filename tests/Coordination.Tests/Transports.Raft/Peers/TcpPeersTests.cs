@@ -21,10 +21,10 @@ public sealed class TcpPeersTests
     [Fact]
     public async Task The_first_message_to_a_replica_that_was_started_anew_arrives()
     {
-        await using TcpPeers first = Start(1, new Messages());
+        await using TcpPeers first = Start(1, new RecordingReceiver());
         for (int start = 1; start <= 3; start++)
         {
-            var heard = new Messages();
+            var heard = new RecordingReceiver();
             await using TcpPeers second = Start(2, heard);
             _time.Advance(TimeSpan.FromSeconds(1));
             first.Send(2, new PeerMessage.Ping(start, 0, 1, true));
@@ -33,20 +33,43 @@ public sealed class TcpPeersTests
         }
     }
 
+    /// <summary>The clock stands still, so a pause would drop it.</summary>
+    [Fact]
+    public async Task The_message_after_the_break_of_a_busy_connection_arrives()
+    {
+        var (lost, before, after) = (new RecordingReceiver(), new RecordingReceiver(), new RecordingReceiver());
+        var ping = new PeerMessage.Ping(1, 0, 1, true);
+        await using TcpPeers first = Start(1, lost);
+        await using (TcpPeers second = Start(2, before))
+        {
+            first.Send(2, ping);
+            await before.First;
+        }
+
+        await using TcpPeers again = Start(2, after);
+        while (!after.First.IsCompleted)
+        {
+            first.Send(2, ping); // The first ones go into the broken connection.
+            await Task.Yield();
+        }
+
+        await lost.NextLossAsync();
+    }
+
     /// <summary>It was at an address where nobody is; a registry knows better, at the second time.</summary>
     [Fact]
     public async Task A_member_is_looked_for_again_when_it_is_not_reached()
     {
         string left = LoopbackMembers.Make(1)[0].Address;
         int asked = 0;
-        var lost = new Messages();
+        var lost = new RecordingReceiver();
         await using TcpPeers first = Start(1, lost, other: left, id => asked++ switch
         {
             0 => throw new InvalidOperationException("The registry is away."),
             1 => null,
             _ => _members[id - 1].Address,
         });
-        var heard = new Messages();
+        var heard = new RecordingReceiver();
         await using TcpPeers second = Start(2, heard);
         while (!heard.First.IsCompleted)
         {
@@ -65,9 +88,9 @@ public sealed class TcpPeersTests
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
         string left = $"{silent.LocalEndpoint}";
-        var lost = new Messages();
+        var lost = new RecordingReceiver();
         await using TcpPeers first = Start(1, lost, other: left);
-        var heard = new Messages();
+        var heard = new RecordingReceiver();
         await using TcpPeers second = Start(2, heard);
         var members = new Membership([MemberAt(1, _members[0].Address), MemberAt(2, left)]);
         first.Connect(members);
@@ -85,9 +108,9 @@ public sealed class TcpPeersTests
     public async Task A_member_that_stays_away_is_one_warning_and_one_that_starts_is_none()
     {
         var log = new RecordingLogger();
-        var messages = new Messages();
+        var messages = new RecordingReceiver();
         await using TcpPeers first = Start(1, messages, log: log);
-        await using (TcpPeers second = Start(2, new Messages()))
+        await using (TcpPeers second = Start(2, new RecordingReceiver()))
         {
             second.Send(1, new PeerMessage.Ping(1, 0, 1, true));
             await messages.First;
@@ -121,9 +144,9 @@ public sealed class TcpPeersTests
     [Fact]
     public async Task A_member_of_another_cluster_is_reported_as_one()
     {
-        var messages = new Messages();
+        var messages = new RecordingReceiver();
         await using TcpPeers first = Start(1, messages, cluster: new Guid(1, 0, 0, new byte[8]));
-        await using TcpPeers second = Start(2, new Messages(), cluster: new Guid(2, 0, 0, new byte[8]));
+        await using TcpPeers second = Start(2, new RecordingReceiver(), cluster: new Guid(2, 0, 0, new byte[8]));
 
         first.Send(2, new PeerMessage.Ping(1, 0, 1, true));
         await messages.NextLossAsync();
@@ -134,9 +157,9 @@ public sealed class TcpPeersTests
     [Fact]
     public async Task One_that_closes_its_connections_is_lost_for_the_other_at_once()
     {
-        var messages = new Messages();
+        var messages = new RecordingReceiver();
         await using TcpPeers first = Start(1, messages);
-        await using TcpPeers second = Start(2, new Messages());
+        await using TcpPeers second = Start(2, new RecordingReceiver());
         second.Send(1, new PeerMessage.Ping(1, 0, 1, true));
         await messages.First;
 
@@ -151,7 +174,7 @@ public sealed class TcpPeersTests
         using var taken = new TcpListener(IPEndPoint.Parse(_members[0].Address));
         taken.Start();
 
-        SocketException error = Assert.Throws<SocketException>(() => Start(1, new Messages()));
+        SocketException error = Assert.Throws<SocketException>(() => Start(1, new RecordingReceiver()));
 
         Assert.StartsWith($"Peers has 1={_members[0].Address}: ", error.Message);
     }
@@ -159,10 +182,10 @@ public sealed class TcpPeersTests
     [Fact]
     public async Task A_member_that_has_moved_is_reached_where_discovery_has_found_it()
     {
-        var heard = new Messages();
+        var heard = new RecordingReceiver();
         await using TcpPeers second = Start(2, heard);
         string left = LoopbackMembers.Make(1)[0].Address;
-        var lost = new Messages();
+        var lost = new RecordingReceiver();
         await using TcpPeers first = Start(1, lost, other: left);
         first.Connect(new Membership([MemberAt(1, _members[0].Address), MemberAt(2, left)]));
 
@@ -174,8 +197,8 @@ public sealed class TcpPeersTests
     [Fact]
     public async Task A_replica_that_has_dialled_is_reached_although_discovery_has_an_old_address()
     {
-        var atFirst = new Messages();
-        var atSecond = new Messages();
+        var atFirst = new RecordingReceiver();
+        var atSecond = new RecordingReceiver();
         await using TcpPeers first = Start(1, atFirst);
         await using TcpPeers second = Start(2, atSecond);
         await GreetAsync(second, atSecond, 1, atFirst);
@@ -188,8 +211,8 @@ public sealed class TcpPeersTests
     [Fact]
     public async Task With_fixed_peers_only_their_addresses_are_dialled()
     {
-        var atFirst = new Messages();
-        var atSecond = new Messages();
+        var atFirst = new RecordingReceiver();
+        var atSecond = new RecordingReceiver();
         // Taken and never listened on, so it refuses every connection.
         using var named = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         named.Bind(new IPEndPoint(IPAddress.Loopback, 0));
@@ -213,8 +236,8 @@ public sealed class TcpPeersTests
     {
         var refused = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var log = new RecordingLogger { Told = id => _ = id == EventIds.PeerRefused && refused.TrySetResult() };
-        var heard = new Messages();
-        await using TcpPeers first = Start(1, new Messages(), tickMs: 1_000);
+        var heard = new RecordingReceiver();
+        await using TcpPeers first = Start(1, new RecordingReceiver(), tickMs: 1_000);
         await using TcpPeers second = Start(2, heard, log: log);
 
         first.Send(2, new PeerMessage.Ping(1, 0, 1, true));
@@ -225,7 +248,7 @@ public sealed class TcpPeersTests
     }
 
     /// <summary>Greets a replica until it has heard something, and returns that.</summary>
-    private async Task<PeerMessage> GreetAsync(TcpPeers from, Messages lost, byte to, Messages heard)
+    private async Task<PeerMessage> GreetAsync(TcpPeers from, RecordingReceiver lost, byte to, RecordingReceiver heard)
     {
         while (!heard.First.IsCompleted)
         {
@@ -241,7 +264,7 @@ public sealed class TcpPeersTests
 
     private TcpPeers Start(
         byte id,
-        Messages receiver,
+        RecordingReceiver receiver,
         string? other = null,
         Func<byte, string?>? find = null,
         ILogger? log = null,
@@ -263,26 +286,5 @@ public sealed class TcpPeersTests
         var identity = new ReplicaIdentity(id, Guid.NewGuid(), cluster);
         peers.Start(receiver, () => identity);
         return peers;
-    }
-
-    private sealed class Messages : IPeerReceiver
-    {
-        private readonly TaskCompletionSource<PeerMessage> _first =
-            new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        private readonly SemaphoreSlim _losses = new(0);
-
-        public Task<PeerMessage> First => _first.Task.WaitAsync(TestContext.Current.CancellationToken);
-
-        public void OnMessage(ReplicaIdentity from, PeerMessage message) => _first.TrySetResult(message);
-
-        public Task NextLossAsync() => _losses.WaitAsync(TestContext.Current.CancellationToken);
-
-        /// <summary>Who belongs to another cluster; 0 for nobody.</summary>
-        public int OtherCluster { get; private set; }
-
-        public void OnUnreachable(byte peer) => _losses.Release();
-
-        public void OnOtherCluster(byte peer) => OtherCluster = peer;
     }
 }

@@ -71,7 +71,7 @@ public sealed class UnreadablePeerTests : IAsyncDisposable
 
     private async Task<Socket> DialAsync(byte from)
     {
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(IPEndPoint.Parse(_members[0].Address));
         PeerHandshake.Dial(new NetworkStream(socket), new PeerHello(IdentityOf(from), Port: 1), to: 1, secret: []);
         return socket;

@@ -1,0 +1,74 @@
+using Coordination.Raft.Members;
+using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Peers;
+using Coordination.Transports.Raft.Storage;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Coordination.Tests.Transports.Raft.Peers;
+
+/// <summary>Another replica with the number of member 2 dials member 1.</summary>
+public sealed class NamesakeTests
+{
+    private static readonly PeerMessage Ping = new PeerMessage.Ping(1, 0, 1, true);
+
+    private readonly FakeTimeProvider _time = new();
+    private readonly RaftPeer[] _members = LoopbackMembers.Make(2);
+    private readonly RecordingReceiver _atFirst = new();
+
+    [Fact]
+    public async Task It_does_not_get_the_messages_for_the_member_while_that_is_down()
+    {
+        await using TcpPeers first = StartFirst();
+        var heard = new RecordingReceiver();
+        await using TcpPeers namesake = await StartNamesakeAsync(heard);
+
+        for (int attempt = 0; attempt < 4; attempt++)
+        {
+            first.Send(2, Ping);
+            Task loss = _atFirst.NextLossAsync();
+            Assert.Same(loss, await Task.WhenAny(heard.First, loss));
+            _time.Advance(TimeSpan.FromSeconds(1));
+        }
+    }
+
+    /// <summary>The member may lead, or may be receiving a snapshot.</summary>
+    [Fact]
+    public async Task Its_end_is_not_taken_for_the_end_of_the_member()
+    {
+        await using TcpPeers first = StartFirst();
+        for (int start = 0; start < 5; start++)
+        {
+            var heard = new RecordingReceiver();
+            await using TcpPeers namesake = await StartNamesakeAsync(heard);
+            first.Answer(_atFirst.Sender, Ping);
+            await heard.First;
+        }
+
+        Assert.False(_atFirst.NextLossAsync().IsCompleted);
+    }
+
+    private TcpPeers StartFirst()
+    {
+        TcpPeers first = Start(_members, 1, _atFirst);
+        first.Connect(new Membership([new Member(2, Guid.NewGuid(), MemberRoles.Voter, _members[1].Address)]));
+        return first;
+    }
+
+    private async Task<TcpPeers> StartNamesakeAsync(IPeerReceiver receiver)
+    {
+        TcpPeers namesake = Start([_members[0], LoopbackMembers.Make(2)[1]], 2, receiver);
+        namesake.Send(1, Ping);
+        await _atFirst.NextMessageAsync();
+        return namesake;
+    }
+
+    private TcpPeers Start(RaftPeer[] members, byte id, IPeerReceiver receiver)
+    {
+        var options = new RaftReplicaOptions { Replica = id, Peers = members, TimeProvider = _time };
+        var peers = new TcpPeers(options, NullLogger.Instance) { Patience = TimeSpan.FromMinutes(1) };
+        var identity = new ReplicaIdentity(id, Guid.NewGuid(), default);
+        peers.Start(receiver, () => identity);
+        return peers;
+    }
+}

@@ -32,8 +32,6 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
 
     TimeSpan ActorThread.IActor.RecentRun { get; set; }
 
-    bool ActorThread.IActor.HasMore => Volatile.Read(ref _inbox).Count > 0;
-
     /// <summary>Sends a message to the actor.</summary>
     /// <param name="message">The message.</param>
     /// <param name="canWait">Whether the actor need not run before the next message.</param>

@@ -25,9 +25,6 @@ internal static class ActorThread
 
     internal interface IActor : IThreadPoolWorkItem
     {
-        /// <summary>Whether the actor has new messages.</summary>
-        bool HasMore { get; }
-
         /// <summary>
         /// Whether the actor works only briefly, so that other actors can wait for it on the same thread. Such an actor
         /// calls <see cref="HandOn()"/> before it blocks.
@@ -158,11 +155,8 @@ internal static class ActorThread
         _woken = woken;
         while (TakeNext(woken) is { } actor)
         {
-            while (TryRun(actor))
-            {
-                if (actor.HasMore)
-                    HandOn();
-            }
+            while (TryRun(actor) && !actor.TryRest())
+                HandOn();
         }
 
         _woken = null;

@@ -1,6 +1,7 @@
 using System.Runtime.ExceptionServices;
 using Coordination.Ensemble.Connections;
 using Coordination.Ensemble.Internal;
+using Coordination.Ensemble.Requests;
 using Coordination.Ensemble.Security;
 using Coordination.Ensemble.Sessions;
 using Coordination.Internal;
@@ -222,13 +223,13 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
     public void Refuse(object? origin) => Settle(origin, static (state, origin) =>
     {
         if (origin is LoggedWrite { EndsSession: false, Connection: { RemembersAnswers: false } writing })
-            writing.Close(CloseReason.Disconnected);
+            RequestRouter.SendAway(writing);
         else if (origin is LoggedWrite { EndsSession: false } write)
             write.Connection.Requests.OnDecided(write, new(state.Tree.LastZxid, ErrorCode.ThrottledOp, null));
         else if (origin is LoggedWrite { Connection: { Phase: ConnectionPhase.Open } closing })
             state.Sessions.EndSoon(closing);
         else if (origin is EnsembleConnection { Phase: ConnectionPhase.Open, RemembersAnswers: false } thirdParty)
-            thirdParty.Close(CloseReason.Disconnected);
+            RequestRouter.SendAway(thirdParty);
         else if (origin is EnsembleConnection { Phase: ConnectionPhase.Open } syncing)
             syncing.Requests.OnSynced(ErrorCode.ThrottledOp);
         else if (origin is EnsembleConnection opening)

@@ -27,6 +27,12 @@ public sealed class EnsembleLimits
     internal const int Identities = 1_000;
 
     /// <summary>
+    /// The most bytes of a write together with the identities of its caller, for a log that orders later. A record of
+    /// the log on disk has less than 16 MiB.
+    /// </summary>
+    internal const int CommandBytes = 15 << 20;
+
+    /// <summary>
     /// The most bytes of answers, and the most bytes of events, that may wait for a client inside this process. A
     /// server has a limit of its own for its clients.
     /// </summary>

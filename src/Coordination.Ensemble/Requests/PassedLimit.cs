@@ -48,6 +48,14 @@ internal static class PassedLimit
         _ => default(ZPath?),
     };
 
+    /// <summary>Null if a log can store a command of this size.</summary>
+    public static string? OfCommand(long bytes) => bytes <= EnsembleLimits.CommandBytes
+        ? null
+        : string.Create(
+            CultureInfo.InvariantCulture,
+            $"the write has {bytes:N0} bytes with the identities of its caller, and the log takes "
+                + $"{EnsembleLimits.CommandBytes:N0} at most");
+
     private static string? OfPath(EnsembleLimits limits, ZPath path) =>
         Compare("the path has", Encoding.UTF8.GetByteCount(path.Value), "bytes", limits.PathBytes,
             nameof(limits.PathBytes))

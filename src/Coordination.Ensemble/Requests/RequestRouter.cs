@@ -78,13 +78,20 @@ internal static class RequestRouter
     }
 
     /// <summary>
-    /// Hands a write to a log that orders later; true if it is refused, because the log has no room. A third-party
-    /// client is disconnected instead: the code of that refusal ends the connection thread of kazoo 2.8.
+    /// Hands a write to a log that orders later; true if it is refused. If the log has no room, a third-party client is
+    /// disconnected instead: the code of that refusal ends the connection thread of kazoo 2.8.
     /// </summary>
     private static bool TryRefuse(
         EnsembleConnection connection, int xid, in Command command, out Answer<Response> answer)
     {
         ServingState state = connection.State;
+        long bytes = RequestRules.SizeOf(command.Body);
+        if (state.Rules.FindTooLong(bytes, command.Caller) is { } reason)
+        {
+            answer = new Answer<Response>(state.Tree.LastZxid, ErrorCode.BadArguments, reason);
+            return true;
+        }
+
         bool endsSession = command.Body is CloseSessionRequest;
         bool isBusy = state.Log.IsBusy;
         answer = isBusy ? new Answer<Response>(state.Tree.LastZxid, ErrorCode.ThrottledOp, null) : default;
@@ -94,12 +101,13 @@ internal static class RequestRouter
             SendAway(connection);
         if (isBusy)
             return connection.Phase != ConnectionPhase.Closed;
-        LoggedWrite write = connection.Requests.Await(xid, endsSession, RequestRules.SizeOf(command.Body));
+        LoggedWrite write = connection.Requests.Await(xid, endsSession, bytes);
         state.Log.TryOrder(command, write, out _, out _);
         return false;
     }
 
-    private static void SendAway(EnsembleConnection writer)
+    /// <summary>Disconnects a third-party client, because the log has no room for its request.</summary>
+    public static void SendAway(EnsembleConnection writer)
     {
         writer.State.Refusals.AddWriter();
         writer.Close(CloseReason.Disconnected);

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text;
+using Coordination.Internal;
 using Coordination.Requests;
 using Coordination.Tree.Security;
 
@@ -17,6 +18,10 @@ internal sealed class RequestRules(EnsembleLimits limits)
     // A path of this length is within both limits, whatever it contains. A character has three bytes at most, and a
     // name with its slash has two characters at least.
     private readonly int _plainPathLength = Math.Min(limits.PathBytes / 3, 2 * limits.PathDepth);
+
+    // A path, data, an ACL and the identities. With the default limits they always fit.
+    private readonly bool _mayCommandBeTooLong =
+        limits.PathBytes + limits.DataBytes + (2L * limits.FrameBytes) + 1_024 > EnsembleLimits.CommandBytes;
 
     /// <summary>Whether each path of this length is within the limits.</summary>
     public bool AllowsAny(int pathLength) => pathLength <= _plainPathLength;
@@ -45,6 +50,10 @@ internal sealed class RequestRules(EnsembleLimits limits)
     /// </summary>
     public bool Allows(Identities caller) =>
         caller.Ids.Count <= EnsembleLimits.Identities && SizeOf(caller) <= limits.FrameBytes;
+
+    /// <summary>Why a log cannot store a write of this size with its caller; null if it can.</summary>
+    public CallFailure? FindTooLong(long writeBytes, Identities caller) =>
+        _mayCommandBeTooLong ? RefusalReason.Tell(PassedLimit.OfCommand(writeBytes + SizeOf(caller))) : null;
 
     /// <summary>
     /// Checks a multi or a multi-read against the limits: each operation, their number, and their size together.

@@ -31,8 +31,8 @@ internal sealed class Refusals(TimeProvider time)
     /// <summary>Counts a client that was refused at the limit of sessions.</summary>
     public void AddSession(int most) => Add(("sessions", null), most);
 
-    /// <summary>Counts a returning client that was disconnected at the limit of watches.</summary>
-    public void AddWatcher(int most) => Add(("watches", null), most);
+    /// <summary>Counts a returning client that was disconnected at a limit of watches.</summary>
+    public void AddWatcher(string what, int most) => Add((what, null), most);
 
     /// <summary>
     /// Counts a refused connection: at the limit of its address, or at that of all if the address is null.

@@ -108,7 +108,11 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
         ServingState state = connection.State;
         if (connection.RemembersAnswers || WatchPlaces.MayArmAgain(state, WatchPlaces.CountOf(request)))
             return false;
-        state.Refusals.AddWatcher(state.Options.Limits.Watches);
+        EnsembleLimits limits = state.Options.Limits;
+        if (state.Watches.Count + WatchPlaces.CountOf(request) > limits.Watches)
+            state.Refusals.AddWatcher("watches", limits.Watches);
+        else
+            state.Refusals.AddWatcher("characters of watched paths", (int)limits.WatchedLength);
         connection.Close(CloseReason.Disconnected);
         return true;
     }

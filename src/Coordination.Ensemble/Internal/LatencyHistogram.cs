@@ -12,7 +12,8 @@ internal sealed class LatencyHistogram
     private const int BucketsInDoubling = 1 << BitsInDoubling;
 
     private readonly long[] _buckets = new long[64 * BucketsInDoubling];
-    private long _sum;
+    private ulong _sum;
+    private int _overflows; // Of the sum. A busy server has one in some months.
     private long _least = long.MaxValue;
     private long _most;
 
@@ -26,7 +27,9 @@ internal sealed class LatencyHistogram
     /// </remarks>
     public void Add(long timestamps, int count)
     {
-        Interlocked.Add(ref _sum, timestamps * count);
+        ulong added = (ulong)Math.Max(0, timestamps * count);
+        if (Interlocked.Add(ref _sum, added) < added)
+            Interlocked.Increment(ref _overflows);
         for (long seen = Volatile.Read(ref _most); timestamps > seen;)
             seen = Interlocked.CompareExchange(ref _most, timestamps, seen);
         for (long seen = Volatile.Read(ref _least); timestamps < seen;)
@@ -43,7 +46,8 @@ internal sealed class LatencyHistogram
             return LatencySummary.Empty;
         long most = Interlocked.Read(ref _most);
         long least = Math.Min(most, Interlocked.Read(ref _least)); // A reset may be halfway.
-        return new LatencySummary(count, Interlocked.Read(ref _sum), least, most, buckets);
+        double sum = Math.ScaleB(Volatile.Read(ref _overflows), 64) + Interlocked.Read(ref _sum);
+        return new LatencySummary(count, sum, least, most, buckets);
     }
 
     /// <summary>Removes all durations.</summary>
@@ -51,6 +55,7 @@ internal sealed class LatencyHistogram
     {
         Array.Clear(_buckets);
         Interlocked.Exchange(ref _sum, 0);
+        Interlocked.Exchange(ref _overflows, 0);
         Interlocked.Exchange(ref _most, 0);
         Interlocked.Exchange(ref _least, long.MaxValue);
     }

@@ -6,13 +6,13 @@ namespace Coordination.Ensemble.Internal;
 /// <param name="Least">The shortest; 0 if there is none.</param>
 /// <param name="Most">The longest.</param>
 /// <param name="Buckets">How many durations are in each bucket.</param>
-internal sealed record LatencySummary(long Count, long Sum, long Least, long Most, long[] Buckets)
+internal sealed record LatencySummary(long Count, double Sum, long Least, long Most, long[] Buckets)
 {
     /// <summary>A summary without durations.</summary>
     public static LatencySummary Empty { get; } = new(0, 0, 0, 0, []);
 
     /// <summary>The mean; 0 if there is none.</summary>
-    public double Mean => Count == 0 ? 0 : (double)Sum / Count;
+    public double Mean => Count == 0 ? 0 : Sum / Count;
 
     /// <summary>The duration that a share of them does not exceed. The share is from 0 to 1.</summary>
     public long Percentile(double share)

@@ -49,7 +49,7 @@ internal sealed class ServerCounters
             LatencySummary updates = Updates.Read();
             if (reads.Count == 0 || updates.Count == 0)
                 reads = updates = reads.Count == 0 ? updates : reads;
-            double mean = (double)(reads.Sum + updates.Sum) / Math.Max(1, reads.Count + updates.Count);
+            double mean = (reads.Sum + updates.Sum) / Math.Max(1, reads.Count + updates.Count);
             return (Math.Min(reads.Least, updates.Least), mean, Math.Max(reads.Most, updates.Most));
         }
     }

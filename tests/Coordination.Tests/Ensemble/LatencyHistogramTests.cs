@@ -23,6 +23,17 @@ public sealed class LatencyHistogramTests
                 == (sorted.Length, sorted.Sum(), sorted[0], sorted[^1]);
     }
 
+    /// <summary>With 1,000 requests in flight, the nanoseconds fill 63 bits in 107 days.</summary>
+    [Fact]
+    public void The_sum_does_not_overflow()
+    {
+        var histogram = new LatencyHistogram();
+        for (int i = 0; i < 100; i++)
+            histogram.Add(1L << 50, count: 1_024);
+
+        Assert.Equal(1L << 50, histogram.Read().Mean);
+    }
+
     [Fact]
     public void Nothing_is_left_of_what_was_reset()
     {

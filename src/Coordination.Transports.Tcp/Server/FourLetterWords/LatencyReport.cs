@@ -43,7 +43,7 @@ internal sealed record LatencyReport(string Name, LatencySummary Times, Coordina
 
     private Metric Number(string part, string value) => new($"{part}_{Name}", value, IsNumber: true);
 
-    private string Whole(long timestamps) =>
+    private string Whole(double timestamps) =>
         ((long)ServerReports.Milliseconds(Server, timestamps)).ToString(CultureInfo.InvariantCulture);
 
     private string Milliseconds(double timestamps) =>

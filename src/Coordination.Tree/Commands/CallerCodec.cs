@@ -40,13 +40,16 @@ internal sealed class CallerCodec
         if (from.Flag("whether there is an address"))
             caller = Identities.From(new UInt128(from.UInt64(), from.UInt64()));
         int count = from.Count(MostIdentities, "the number of identities");
+        if (count == 0)
+            return caller;
+        var ids = new List<AuthId>();
         for (int i = 0; i < count && !from.IsBad; i++)
         {
             string scheme = from.Text(SnapshotFormat.MostTextBytes, "a scheme");
-            caller = caller.With(new AuthId(scheme, from.Text(SnapshotFormat.MostTextBytes, "an identity")));
+            ids.Add(new AuthId(scheme, from.Text(SnapshotFormat.MostTextBytes, "an identity")));
         }
 
-        return caller;
+        return caller.WithOnly(ids);
     }
 
     /// <summary>Decodes a caller. If its bytes are those of the last one, returns the same object.</summary>

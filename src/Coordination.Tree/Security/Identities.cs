@@ -45,6 +45,9 @@ public sealed class Identities
     public Identities With(AuthId id) =>
         Ids.Contains(id) ? this : new Identities([.. Ids, id], Address, HasAddress);
 
+    /// <summary>Returns this address with other identities, which are all different.</summary>
+    internal Identities WithOnly(IReadOnlyList<AuthId> ids) => new(ids, Address, HasAddress);
+
     /// <summary>Whether the connection has authenticated this identity.</summary>
     internal bool Has(AuthId id)
     {

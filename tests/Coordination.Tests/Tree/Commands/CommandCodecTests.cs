@@ -14,6 +14,20 @@ public sealed class CommandCodecTests
 
     private readonly RecordWriter _writer = new();
 
+    /// <summary>Every replica decodes them for each write of the connection.</summary>
+    [Fact]
+    public void Many_identities_are_not_copied_for_each_of_them()
+    {
+        Identities caller = Enumerable.Range(0, 1_000).Aggregate(Somebody, (all, i) => all.With(new("sasl", $"{i}")));
+        var command = new Command(default, 0, default, 0, 0, 0, caller, new DeleteRequest("/a", -1));
+        long before = GC.GetAllocatedBytesForCurrentThread();
+
+        Command read = PutThrough(command);
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1_000_000);
+        Assert.Equal(caller.Ids, read.Caller.Ids);
+    }
+
     [Fact]
     public void A_tree_of_commands_that_were_written_and_read_is_the_same_tree() => Cases.ForAll(100, (int seed) =>
     {

@@ -151,7 +151,13 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
         _toldZxid = answer.Zxid;
         _counters.CountAnswer(xid, wireOp, answer.Zxid);
         int start = sends.Writer.Length;
-        int bytes = AnswerEncoder.Write(sends.Writer, Dialect, xid, wireOp, answer);
+
+        // As in ZooKeeper. The client for Go authenticates, and then arms its watches again from the latest zxid. With
+        // a newer one it would miss events.
+        bool tellsNoZxid = wireOp is OpCode.Auth or OpCode.Sasl && Dialect == WireDialect.Apache;
+        int bytes = tellsNoZxid
+            ? AnswerEncoder.Write(sends.Writer, Dialect, xid, wireOp, answer with { Zxid = new Zxid(0) })
+            : AnswerEncoder.Write(sends.Writer, Dialect, xid, wireOp, answer);
         if (bytes > Limits.MaxAnswerBytes && answer.Body is MultiResponse { Reason: not null } refused)
         {
             // The client must hear that nothing happened, even if there is no room for the reason.

@@ -23,6 +23,9 @@ internal sealed record SnapshotPolicy(
     // The size of a znode in a snapshot, without its name and data.
     private const int StatBytes = 48;
 
+    // A tree with few large znodes counts as one znode for each 200 bytes. Otherwise few small writes would rewrite it.
+    private const int BytesPerZnode = 200;
+
     /// <summary>
     /// The policy of a replica. The log of a large tree grows to half of the tree before the next snapshot. So
     /// snapshots cost each write the same, however large the tree is (Raft thesis §5.1.3). A longer log would delay the
@@ -39,9 +42,13 @@ internal sealed record SnapshotPolicy(
     /// <summary>Returns the limits for a tree of this size.</summary>
     /// <param name="znodes">The number of znodes.</param>
     /// <param name="bytes">The size of their names and data, in bytes.</param>
-    public SnapshotPolicy For(int znodes, long bytes) => this with
+    public SnapshotPolicy For(int znodes, long bytes)
     {
-        Entries = Math.Max(Entries, (long)(ShareOfTree * znodes)),
-        Bytes = Math.Max(Bytes, (long)(ShareOfTree * (bytes + ((long)StatBytes * znodes)))),
-    };
+        long snapshotBytes = bytes + ((long)StatBytes * znodes);
+        return this with
+        {
+            Entries = Math.Max(Entries, (long)(ShareOfTree * Math.Max(znodes, snapshotBytes / BytesPerZnode))),
+            Bytes = Math.Max(Bytes, (long)(ShareOfTree * snapshotBytes)),
+        };
+    }
 }

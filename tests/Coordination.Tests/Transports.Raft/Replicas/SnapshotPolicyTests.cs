@@ -11,8 +11,8 @@ public sealed class SnapshotPolicyTests
     [InlineData(0, 0, 100_000, 64 << 20)]
     [InlineData(200_000, 20_000_000, 100_000, 64 << 20)]
     [InlineData(1_000_000, 110_000_000, 500_000, 79_000_000)]
-    [InlineData(1_000, 1_000_000_000, 100_000, 500_024_000)]
-    [InlineData(int.MaxValue, 1L << 40, int.MaxValue / 2, 601_295_421_416)]
+    [InlineData(1_000, 1_000_000_000, 2_500_120, 500_024_000)]
+    [InlineData(int.MaxValue, 1L << 40, 3_006_477_107, 601_295_421_416)]
     public void The_log_of_a_large_tree_grows_to_half_of_it(int znodes, long bytes, long entries, long logBytes)
     {
         SnapshotPolicy limits = SnapshotPolicy.Production.For(znodes, bytes);

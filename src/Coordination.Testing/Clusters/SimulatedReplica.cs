@@ -215,8 +215,8 @@ internal sealed class SimulatedReplica : ITransport
         options.Replica = Id;
         options.Peers = _cluster.Members;
         options.Snapshots = _cluster.Snapshots;
-        options.Applied = DrawApplied(process.TimeProvider, random.Fork("applying"));
-        options.AppliesOn = DrawApplying(process.TimeProvider);
+        options.Applied = DrawWorkPerCommand(process.TimeProvider, random.Fork("applying"));
+        options.AppliesOn = DrawApplierQueue(process.TimeProvider);
         var storage = new StorageOptions
         {
             SegmentBytes = _cluster.SegmentBytes,
@@ -237,7 +237,7 @@ internal sealed class SimulatedReplica : ITransport
         }
     }
 
-    private Action<ClusterOrigin, Command> DrawApplied(SimulatedTimeProvider time, SeededRandom random)
+    private Action<ClusterOrigin, Command> DrawWorkPerCommand(SimulatedTimeProvider time, SeededRandom random)
     {
         double share = random.Chance(0.5) ? random.NextDouble() : 0;
         return (origin, command) =>
@@ -249,7 +249,7 @@ internal sealed class SimulatedReplica : ITransport
     }
 
     // A busy machine applies committed entries later than others do.
-    private DiskQueue? DrawApplying(SimulatedTimeProvider time)
+    private DiskQueue? DrawApplierQueue(SimulatedTimeProvider time)
     {
         if (_cluster.Mix.SlowMessage <= 0 || !_random.Chance(SlowDiskChance))
             return null;

@@ -56,7 +56,7 @@ public sealed class CoordinationClientOptions
     /// Lower it if answers are large or the link is slow. An answer proves the session from the time its request was
     /// sent, and heartbeats queue behind unanswered requests. So the session is lost if the answers to one burst take
     /// longer than 90 % of its time-out, although the server is healthy. With the defaults, 1,000 gets of 1 MB at
-    /// 100 MB/s are enough. Choose a number whose answers arrive within a third of the time-out.
+    /// 100 MB/s are enough. The answers to a full burst should arrive within a third of the time-out.
     /// </remarks>
     public int MaxOutstandingRequests { get; set; } = 1_000;
 

@@ -18,6 +18,8 @@ internal sealed class PayloadBuffer
     /// <param name="stays">Whether the payload is needed long after the command is applied.</param>
     public ReadOnlyMemory<byte> Write(EntryOrigin origin, in Command command, bool stays = false)
     {
+        // A command reads lists of the application, and may have broken off. No replica could apply the two together.
+        _writer.Take(_writer.Length);
         CommandCodec.Write(_writer, command);
         int length = _writer.Length;
         Memory<byte> payload = (stays ? _lasting : _brief).Take(EntryOrigin.Length + length);

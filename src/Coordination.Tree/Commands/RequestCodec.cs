@@ -231,9 +231,11 @@ internal static class RequestCodec
         to.Number(acl?.Count ?? 0);
         foreach (Acl entry in acl ?? [])
         {
+            // A caller in this process can pass null. The tree refuses that, as it does the empty scheme.
+            AuthId id = entry.Id.Scheme is null || entry.Id.Id is null ? new AuthId("", "") : entry.Id;
             to.Number((int)entry.Permissions);
-            to.Text(entry.Id.Scheme);
-            to.Text(entry.Id.Id);
+            to.Text(id.Scheme);
+            to.Text(id.Id);
         }
     }
 

@@ -123,7 +123,7 @@ public class MalformedRequestTests
         Assert.Equal(ErrorCode.ReconfigDisabled, _client.Call(request).Code);
     }
 
-    private static CreateRequest Malformed(string fault)
+    internal static CreateRequest Malformed(string fault)
     {
         var good = new CreateRequest("/b", default, Acl.Open, CreateMode.Persistent);
         var ttl = good with { Mode = CreateMode.PersistentWithTtl };

@@ -30,6 +30,18 @@ public sealed class PayloadBufferTests
         }
     }
 
+    [Fact]
+    public void A_command_that_cannot_be_written_leaves_nothing_in_the_next_payload()
+    {
+        var payloads = new PayloadBuffer();
+        var origin = new EntryOrigin(1, 1);
+        Command broken = SetOf(1, 1) with { Caller = Identities.Anonymous.With(default) };
+        Assert.Throws<ArgumentNullException>(() => payloads.Write(origin, broken));
+
+        Assert.Equal(
+            new PayloadBuffer().Write(origin, SetOf(5, 2)).ToArray(), payloads.Write(origin, SetOf(5, 2)).ToArray());
+    }
+
     private static Command SetOf(int length, byte value)
     {
         byte[] data = new byte[length];

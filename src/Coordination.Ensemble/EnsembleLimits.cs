@@ -32,6 +32,9 @@ public sealed class EnsembleLimits
     /// </summary>
     internal const int CommandBytes = 15 << 20;
 
+    /// <summary>The most bytes of the identities that take the places of <c>auth</c> in one multi.</summary>
+    internal const int ExpandedBytes = 64 << 20;
+
     /// <summary>
     /// The most bytes of answers, and the most bytes of events, that may wait for a client inside this process. A
     /// server has a limit of its own for its clients.

@@ -70,6 +70,14 @@ internal static class PassedLimit
     private static string? OfOperations(
         EnsembleLimits limits, Identities caller, string whole, IReadOnlyList<IRequest> operations)
     {
+        if (RequestRules.SizeOfExpanded(operations, caller) is > EnsembleLimits.ExpandedBytes and var expanded)
+        {
+            return string.Create(
+                CultureInfo.InvariantCulture,
+                $"the ACLs have {expanded:N0} bytes of identities in the places of 'auth', and the ensemble takes "
+                    + $"{EnsembleLimits.ExpandedBytes:N0} at most");
+        }
+
         for (int i = 0; i < operations.Count && i < limits.MultiOperations; i++)
         {
             if (operations[i] is { } operation && Find(limits, caller, operation) is { } reason)

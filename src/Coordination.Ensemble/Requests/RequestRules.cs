@@ -60,7 +60,8 @@ internal sealed class RequestRules(EnsembleLimits limits)
     /// </summary>
     public bool AllowsOperations(IReadOnlyList<IRequest>? operations, Identities caller)
     {
-        if (operations is null || operations.Count > limits.MultiOperations)
+        if (operations is null || operations.Count > limits.MultiOperations
+            || SizeOfExpanded(operations, caller) > EnsembleLimits.ExpandedBytes)
             return false;
 
         long bytes = 0;
@@ -107,11 +108,25 @@ internal sealed class RequestRules(EnsembleLimits limits)
     /// </summary>
     public static long SizeOf(IReadOnlyList<Acl>? acl, Identities caller)
     {
+        int auths = CountAuths(acl);
+        return SizeOf(acl) + (auths == 0 ? 0 : auths * SizeOf(caller));
+    }
+
+    /// <summary>The size of the identities that take the places of <c>auth</c> in all creations, bytes.</summary>
+    public static long SizeOfExpanded(IReadOnlyList<IRequest> operations, Identities caller)
+    {
+        long auths = 0;
+        for (int i = 0; caller.Ids.Count > 0 && i < operations.Count; i++)
+            auths += operations[i] is CreateRequest create ? CountAuths(create.Acl) : 0;
+        return auths == 0 ? 0 : auths * SizeOf(caller);
+    }
+
+    private static int CountAuths(IReadOnlyList<Acl>? acl)
+    {
         int auths = 0;
         for (int i = 0; i < acl?.Count; i++)
             auths += acl[i].Id.Scheme == AuthSchemes.Auth ? 1 : 0;
-
-        return SizeOf(acl) + (auths == 0 ? 0 : auths * SizeOf(caller));
+        return auths;
     }
 
     private bool Allows(IReadOnlyList<Acl>? acl, Identities caller) =>

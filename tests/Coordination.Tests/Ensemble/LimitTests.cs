@@ -129,6 +129,17 @@ public class LimitTests
         Assert.Equal(expected, client.Create("/a", acl: acl).Code);
     }
 
+    /// <summary>Each ACL is within its limit, and the transaction is short on the wire.</summary>
+    [Theory, InlineData(67, ErrorCode.Ok), InlineData(68, ErrorCode.BadArguments)]
+    public void Bytes_of_the_identities_in_all_places_of_auth_in_a_multi(int creations, ErrorCode expected)
+    {
+        ClientUnderTest client = new EnsembleUnderTest().Connect();
+        client.Call(new AuthRequest("digest", System.Text.Encoding.UTF8.GetBytes(new string('u', 1_000_000) + ":x")));
+        var create = new CreateRequest("/a-", default, Acl.CreatorAll, CreateMode.PersistentSequential);
+
+        Assert.Equal(expected, client.Call(new MultiRequest([.. Enumerable.Repeat(create, creations)])).Code);
+    }
+
     [Fact]
     public void Length_of_all_watched_paths()
     {

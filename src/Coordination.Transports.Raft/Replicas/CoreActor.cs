@@ -205,6 +205,8 @@ internal sealed class CoreActor(
                 levels.OnSaid(peer, ping.Level);
                 if (exchanges.MayAnswer(core, peer, ping))
                     parts.Peers.Send(peer, new PeerMessage.Pong(ping.Term, ping.SentAt, core.Commit));
+                if (exchanges.TryYieldTo(core, peer, ping))
+                    core.Step(new RaftInput.TransferLeadership(peer));
                 break;
             case PeerMessage.Pong pong when pong.Term == core.Term:
                 exchanges.OnAnswer(core, peer, pong);

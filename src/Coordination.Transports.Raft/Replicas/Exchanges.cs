@@ -53,6 +53,7 @@ internal sealed class Exchanges(
     private int _ticks;
     private long _seen;
     private long _leastApplied;
+    private long _nextYield;
     private long _servesUntil; // 0 before the first proof.
 
     private long Now => Math.Max(1, time.GetTimestamp());
@@ -88,6 +89,19 @@ internal sealed class Exchanges(
     /// <summary>Whether this replica may confirm the term of another one.</summary>
     public bool MayAnswer(RaftCore core, byte peer, PeerMessage.Ping ping) =>
         ping.Term == core.Term && (core.Leader == peer || (core.Leader == self && Now - ProvenAt(core) <= _patience));
+
+    /// <summary>
+    /// Decides whether a leader hands over to the sender of a ping. A leader that lags too much to serve clients ends
+    /// no sessions of dead replicas either. Writes wait during an attempt, so attempts are seldom.
+    /// </summary>
+    public bool TryYieldTo(RaftCore core, byte peer, PeerMessage.Ping ping)
+    {
+        if (core.Leader != self || Applied() >= _leastApplied || !ping.Serves || !core.Members.IsVoter(peer)
+            || Now < _nextYield)
+            return false;
+        _nextYield = Now + (LongestLag * _patience);
+        return true;
+    }
 
     public void OnAnswer(RaftCore core, byte peer, PeerMessage.Pong pong)
     {

@@ -34,6 +34,31 @@ public sealed class LaggingReplicaTests
     });
 
     [Fact]
+    public Task A_leader_that_lags_too_much_to_serve_hands_over() => Simulation.SweepAsync(3, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte slow = world.Leader;
+        await using (CoordinationClient client = await world.ConnectAsync("client", (byte)(slow % 3 + 1)))
+        {
+            world.Applying = id => simulation.TimeProvider.Work(TimeSpan.FromSeconds(id == slow ? 20 : 0));
+            await client.CreateAsync("/first");
+            await world.PassAsync(1_000);
+            await client.CreateAsync("/second");
+            await world.PassAsync(8_000);
+            Assert.Equal(slow, world.Leader);
+
+            await world.PassAsync(4_000);
+
+            Assert.NotEqual(slow, world.Leader);
+            world.Applying = null;
+        }
+
+        await world.PassAsync(30_000);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task A_follower_that_sees_no_commit_repeats_only_the_first_of_its_commands() =>
         Simulation.RunAsync(1, async simulation =>
     {

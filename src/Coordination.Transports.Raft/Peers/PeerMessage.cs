@@ -61,7 +61,7 @@ internal abstract record PeerMessage
     /// <summary>Asks the leader to add, change or remove a member.</summary>
     /// <param name="Basis">
     /// The version of the members on which the request is based. If the leader has another version, it ignores the
-    /// request, which may be outdated.
+    /// request, which may be outdated. With 0 a member announces only its own address, for any version.
     /// </param>
     /// <param name="Wanted">See <see cref="Membership.With"/>.</param>
     public sealed record Change(long Basis, Member Wanted) : PeerMessage;

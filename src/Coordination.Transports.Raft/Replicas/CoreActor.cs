@@ -94,7 +94,7 @@ internal sealed class CoreActor(
         // A commit may have settled the earlier terms, or made room, so more commands can be handed on.
         HandOn();
         TakeOutputs();
-        changes.Follow();
+        changes.Follow(core);
         if (_hasTicked)
             ForgetAbandoned(); // These commands wait for a leader, or for room on the way to it.
         _hasTicked = false;

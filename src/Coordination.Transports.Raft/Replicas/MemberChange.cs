@@ -67,8 +67,8 @@ internal sealed class MemberChange(Member wanted, IWorkScheduler scheduler)
     }
 
     /// <summary>
-    /// Notes committed members. Once the member has had the wanted address, this change accepts any later one. A running
-    /// member announces the address in its own options, and the two would undo each other's change for ever.
+    /// Notes committed members. Once the member has had the wanted address, this change accepts any later one. A
+    /// running member announces the address in its own options, and the two would undo each other's change for ever.
     /// </summary>
     public void See(Membership settled)
     {

@@ -21,6 +21,10 @@ namespace Coordination.Transports.Raft.Replicas;
 internal sealed class MemberChanges(
     Roster roster, string address, int patience, IWorkScheduler scheduler, Action onRemoved)
 {
+    // The basis of a member's announcement of its address. It changes nothing else, and the member may have missed
+    // other changes while the leader could not reach it.
+    private const long AnyVersion = 0;
+
     private readonly Lock _gate = new();
     private readonly List<MemberChange> _wanted = [];
     private Exception? _end;
@@ -79,7 +83,7 @@ internal sealed class MemberChanges(
     public void Tick(RaftCore core, IPeers peers)
     {
         CountCalm(core);
-        Follow(); // The core may know newer members.
+        Follow(core); // The core may know newer members.
         Membership settled = roster.Settled;
         if (roster.IsRemovedBy(settled))
         {
@@ -97,15 +101,11 @@ internal sealed class MemberChanges(
         // This replica was started at another address than the one that the members have.
         if (address.Length > 0 && roster.Has(roster.Self) && settled.TryFind(roster.Self.ReplicaId, out Member self)
             && self.Address != address)
-        {
-            MemberRoles roles = self.Roles == MemberRoles.Voter ? MemberRoles.Joining : self.Roles;
-            Announce(
-                core, peers, new PeerMessage.Change(settled.Version, self with { Address = address, Roles = roles }));
-        }
+            Announce(core, peers, self with { Address = address, Roles = MemberRoles.Joining });
     }
 
     /// <summary>Shows the newest members to the requested changes. Between two ticks they may change twice.</summary>
-    public void Follow()
+    public void Follow(RaftCore core)
     {
         Membership before = roster.Settled;
         roster.Follow();
@@ -113,7 +113,7 @@ internal sealed class MemberChanges(
             return;
         lock (_gate)
         {
-            foreach (MemberChange change in _wanted)
+            foreach (MemberChange change in _wanted.Where(change => change.KnownFrom <= core.Commit))
                 change.See(roster.Settled);
         }
     }
@@ -122,9 +122,16 @@ internal sealed class MemberChanges(
     public void Take(RaftCore core, PeerMessage.Change change)
     {
         Member wanted = change.Wanted;
+        if (change.Basis == AnyVersion)
+        {
+            if (!core.Members.TryFind(wanted.Id, out Member moved) || moved.Incarnation != wanted.Incarnation)
+                return;
+            wanted = wanted with { Roles = moved.Roles == MemberRoles.Voter ? MemberRoles.Joining : moved.Roles };
+        }
+
         bool isKnown = wanted.Roles is MemberRoles.Joining or MemberRoles.Learner or MemberRoles.Leaving;
         if (core.Role != RaftRole.Leader || core.Members != core.SettledMembers || !isKnown
-            || core.Members.Version != change.Basis)
+            || (change.Basis != AnyVersion && change.Basis != core.Members.Version))
             return;
         if (wanted.Incarnation == default)
             wanted = wanted with { Incarnation = roster.ApplicantOf(wanted.Id) };
@@ -146,8 +153,9 @@ internal sealed class MemberChanges(
     }
 
     // The leader may be unable to reach this replica before the change. Then any member may be the leader.
-    private void Announce(RaftCore core, IPeers peers, PeerMessage.Change move)
+    private void Announce(RaftCore core, IPeers peers, Member self)
     {
+        var move = new PeerMessage.Change(AnyVersion, self);
         if (core.Leader != 0)
         {
             Ask(core, peers, move);

@@ -4,7 +4,7 @@ using Coordination.Transports.Raft;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
-/// <summary>A replica is to become a voter, and something is wrong with it.</summary>
+/// <summary>A replica joins or moves, and something is wrong with it.</summary>
 public sealed class JoiningMemberTests
 {
     [Theory, InlineData(true), InlineData(false)]
@@ -53,6 +53,28 @@ public sealed class JoiningMemberTests
         await world.PassAsync(5_000);
 
         Assert.Contains("remove the member first", adding.Exception?.InnerException?.Message, StringComparison.Ordinal);
+        await world.StopAllAsync();
+    });
+
+    /// <summary>The leader cannot reach it before it has the new address.</summary>
+    [Fact]
+    public Task A_moved_member_that_has_missed_a_change_announces_its_address() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte leader = world.Leader;
+        byte moved = (byte)(leader % 3 + 1);
+        await world.StopAsync(moved);
+        world.Start(4, 1, 2, 3, 4);
+        await world.AddAsync(4, MemberRoles.Learner, over: leader);
+
+        world.Network.Loses = (to, _) => to == moved;
+        world.Start(moved, [.. MemberWorld.Peers(1, 2, 3).Select(peer => peer.Id == moved ? new(moved, "a:1") : peer)]);
+        await world.PassAsync(3_000);
+
+        Member known = world.Replicas[leader].Members!.Members[moved - 1]; // Not null: the cluster is founded.
+        Assert.Equal(("a:1", MemberRoles.Voter), (known.Address, known.Roles));
         await world.StopAllAsync();
     });
 

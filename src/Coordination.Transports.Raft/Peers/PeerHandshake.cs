@@ -27,11 +27,11 @@ internal static class PeerHandshake
     private const int HelloBytes = NonceAt + 32;
     private const int ProofBytes = HMACSHA256.HashSizeInBytes;
 
-    /// <summary>Authenticates the dialled replica.</summary>
+    /// <summary>Authenticates the dialled replica, and returns its hello.</summary>
     /// <exception cref="IOException">
     /// The other side is not the expected replica, has another tick, or does not know the secret.
     /// </exception>
-    public static void Dial(Stream stream, PeerHello self, byte to, ReadOnlySpan<byte> secret)
+    public static PeerHello Dial(Stream stream, PeerHello self, byte to, ReadOnlySpan<byte> secret)
     {
         Span<byte> own = stackalloc byte[HelloBytes];
         Write(own, self, to);
@@ -45,7 +45,9 @@ internal static class PeerHandshake
             throw new IOException($"replica {other[FromAt]} answers there instead of replica {to}");
         Require(answer[HelloBytes..], Prove(secret, other, own));
         stream.Write(Prove(secret, own, other));
-        RequireAlike(self, Read(other));
+        PeerHello hello = Read(other);
+        RequireAlike(self, hello);
+        return hello;
     }
 
     /// <summary>Authenticates a replica that has dialled, and returns its hello.</summary>

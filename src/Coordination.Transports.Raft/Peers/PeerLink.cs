@@ -134,8 +134,8 @@ internal sealed class PeerLink(
         _hasDialledBeforeJoining = !self.Replica.HasJoined;
         // The host name is unknown at any other address. The certificate with which the replica has dialled counts too.
         _stream = IsConfigured && addresses.Contains(_address)
-            ? links.Security.Dial(socket, self, peer, _address)
-            : links.Security.Dial(socket, self, peer, addresses[0], _seen?.Certificate);
+            ? links.Security.Dial(socket, self, peer, _address, isStranger: links.IsStranger)
+            : links.Security.Dial(socket, self, peer, addresses[0], _seen?.Certificate, links.IsStranger);
         socket.Blocking = false; // The link only writes from here on, and must not block other actors.
         _refusedAt = 0;
         _turn = turn; // The address works, so the next connection tries it first.

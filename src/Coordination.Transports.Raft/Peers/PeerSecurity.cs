@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using Coordination.Transports.Raft.Storage;
 using Coordination.Transports.Tcp.Tls;
 
 namespace Coordination.Transports.Raft.Peers;
@@ -24,17 +25,23 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
     /// <param name="seenWith">
     /// The certificate with which the other replica has dialled; null for none. This one need not name the host.
     /// </param>
+    /// <param name="isStranger">Whether a replica is not the member with its number; null to accept each.</param>
     /// <exception cref="IOException">
     /// The other side is not the expected replica, or one side could not authenticate itself.
     /// </exception>
-    public Stream Dial(Socket socket, PeerHello self, byte peer, string address, byte[]? seenWith = null)
+    public Stream Dial(
+        Socket socket, PeerHello self, byte peer, string address, byte[]? seenWith = null,
+        Func<ReplicaIdentity, bool>? isStranger = null)
     {
         Stream stream = new PeerStream(socket);
         if (tls is not null)
             stream = Secure(stream, secured => secured.AuthenticateAsClient(OptionsFor(tls, address, seenWith)));
         try
         {
-            PeerHandshake.Dial(stream, self, peer, secret);
+            // A stranger with a cluster may have replaced the member, unknown to this replica.
+            ReplicaIdentity other = PeerHandshake.Dial(stream, self, peer, secret).Replica;
+            if (!other.HasJoined && isStranger?.Invoke(other) == true)
+                throw new IOException($"a new replica {peer} answers there, not the member with its directory");
             return stream;
         }
         catch (EndOfStreamException closed)

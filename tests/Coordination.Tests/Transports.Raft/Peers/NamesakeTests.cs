@@ -16,12 +16,12 @@ public sealed class NamesakeTests
     private readonly RaftPeer[] _members = LoopbackMembers.Make(2);
     private readonly RecordingReceiver _atFirst = new();
 
-    [Fact]
-    public async Task It_does_not_get_the_messages_for_the_member_while_that_is_down()
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task It_does_not_get_the_messages_for_the_member_while_that_is_down(bool hasItsAddress)
     {
         await using TcpPeers first = StartFirst();
         var heard = new RecordingReceiver();
-        await using TcpPeers namesake = await StartNamesakeAsync(heard);
+        await using TcpPeers namesake = hasItsAddress ? Start(_members, 2, heard) : await StartNamesakeAsync(heard);
 
         for (int attempt = 0; attempt < 4; attempt++)
         {

@@ -48,7 +48,7 @@ public sealed class SeenCertificateTests : IDisposable
     [Fact]
     public async Task A_member_that_has_moved_is_answered_after_an_older_address_has_become_known() =>
         Assert.True(await IsAnsweredAsync(known: null, afterwards: first => first.Connect(
-            new Membership([new Member(2, default, MemberRoles.Voter, Left.Address)]))));
+            new Membership([new Member(2, IncarnationOf(2), MemberRoles.Voter, Left.Address)]))));
 
     [Fact]
     public async Task A_replica_with_the_number_of_another_member_is_answered() =>
@@ -74,6 +74,8 @@ public sealed class SeenCertificateTests : IDisposable
 
         Assert.False(await IsAnsweredAsync(known: null));
     }
+
+    private static Guid IncarnationOf(byte id) => new(id, 0, 0, new byte[8]);
 
     private async Task<bool> IsAnsweredAsync(
         RaftPeer? known, Action<TcpPeers>? prepare = null, Action<TcpPeers>? afterwards = null, bool isStranger = false)
@@ -113,7 +115,7 @@ public sealed class SeenCertificateTests : IDisposable
         };
         var options = new RaftReplicaOptions { Replica = id, Peers = members, PeerTls = tls, TimeProvider = _time };
         var peers = new TcpPeers(options, NullLogger.Instance) { Patience = TimeSpan.FromMinutes(1) };
-        var identity = new ReplicaIdentity(id, Guid.NewGuid(), default);
+        var identity = new ReplicaIdentity(id, IncarnationOf(id), default);
         peers.Start(receiver, () => identity);
         return peers;
     }

@@ -47,7 +47,7 @@ public sealed class TcpPeersTests
         }
 
         await using TcpPeers again = Start(2, after);
-        while (!after.First.IsCompleted)
+        for (Task arrival = after.First; !arrival.IsCompleted;)
         {
             first.Send(2, ping); // The first ones go into the broken connection.
             await Task.Yield();
@@ -260,7 +260,9 @@ public sealed class TcpPeersTests
         return await heard.First;
     }
 
-    private static Member MemberAt(byte id, string address) => new(id, default, MemberRoles.Voter, address);
+    private static Guid IncarnationOf(byte id) => new(id, 0, 0, new byte[8]);
+
+    private static Member MemberAt(byte id, string address) => new(id, IncarnationOf(id), MemberRoles.Voter, address);
 
     private TcpPeers Start(
         byte id,
@@ -283,7 +285,7 @@ public sealed class TcpPeersTests
         };
         // The handshake goes by real time, and these tests do not repeat a message that a slow machine has lost.
         var peers = new TcpPeers(options, log ?? NullLogger.Instance) { Patience = TimeSpan.FromMinutes(1) };
-        var identity = new ReplicaIdentity(id, Guid.NewGuid(), cluster);
+        var identity = new ReplicaIdentity(id, IncarnationOf(id), cluster);
         peers.Start(receiver, () => identity);
         return peers;
     }

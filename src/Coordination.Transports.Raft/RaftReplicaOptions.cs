@@ -76,6 +76,9 @@ public sealed class RaftReplicaOptions : EnsembleOptions
             faults.AddError($"Peers may name {Membership.MostMembers} members, with numbers up to {MostReplicas}.");
         if (Peers.Count > 0 && Peers.Count(peer => peer.Id == Replica) != 1)
             faults.AddError($"Peers must name this replica once, under its number {Replica}.");
+        // The binder of configurations silently skips what it cannot read. Each member would then be an ensemble.
+        if (Peers.Count == 0 && (!string.IsNullOrEmpty(PeerSecret) || PeerTls is not null || FindAddress is not null))
+            faults.AddError("Peers is empty, although PeerSecret, PeerTls or FindAddress is set for a cluster.");
         int voters = Peers.Count(peer => !peer.IsObserver);
         if (Peers.DistinctBy(peer => peer.Id).Count() != Peers.Count || voters > MemberChange.MostVoters)
             faults.AddError($"Peers names a number twice, or more than {MemberChange.MostVoters} members that vote.");

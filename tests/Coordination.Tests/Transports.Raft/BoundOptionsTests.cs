@@ -1,0 +1,40 @@
+using Coordination.Transports.Raft;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Options;
+
+namespace Coordination.Tests.Transports.Raft;
+
+/// <summary>The options of a replica, bound from a configuration.</summary>
+public sealed class BoundOptionsTests
+{
+    [Fact]
+    public void Members_have_an_id_and_an_address()
+    {
+        RaftReplicaOptions options = Bind("Peers:0:Id=1", "Peers:0:Address=a:7101", "Tick=00:00:00.020");
+
+        options.Validate();
+
+        Assert.Equal([new RaftPeer(1, "a:7101")], options.Peers);
+        Assert.Equal(TimeSpan.FromMilliseconds(20), options.Tick);
+    }
+
+    /// <summary>The binder skips them silently. Each replica would be an ensemble of its own.</summary>
+    [Theory]
+    [InlineData("Peers:0=1=a:7101")]
+    [InlineData("Peers:0:Id=1", "Peers:0:Host=a:7101")]
+    [InlineData("Members:0:Id=1", "Members:0:Address=a:7101")]
+    public void Members_in_another_form_are_refused(params string[] settings)
+    {
+        OptionsValidationException error = Assert.Throws<OptionsValidationException>(Bind(settings).Validate);
+
+        Assert.StartsWith("Peers is empty, although PeerSecret", error.Message, StringComparison.Ordinal);
+    }
+
+    private static RaftReplicaOptions Bind(params string[] settings)
+    {
+        var options = new RaftReplicaOptions();
+        new ConfigurationBuilder().AddCommandLine(["Directory=data", "PeerSecret=secret", .. settings]).Build()
+            .Bind(options);
+        return options;
+    }
+}

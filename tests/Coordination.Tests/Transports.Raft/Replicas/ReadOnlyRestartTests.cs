@@ -48,6 +48,26 @@ public sealed class ReadOnlyRestartTests
         await world.StopAllAsync();
     });
 
+    [Fact]
+    public Task A_reader_moves_to_a_majority_that_only_its_other_transport_reaches() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { AllowsReadOnly = true };
+        await world.StartThreeAsync();
+        await using CoordinationClient writer = await world.ConnectAsync("writer", 1);
+        await WriteAndLoseMajorityAsync(world, writer);
+        await using CoordinationClient reader = await world.ConnectAsync("reader", 1, 2);
+        Assert.Equal(ConnectionState.ConnectedReadOnly, reader.State);
+
+        world.Start(2, 1, 2, 3);
+        world.Start(3, 1, 2, 3);
+        world.CutOff(1);
+        await world.PassAsync(20_000);
+
+        Assert.Equal(ConnectionState.Connected, reader.State);
+        await world.StopAllAsync();
+    });
+
     private static async Task WriteAndLoseMajorityAsync(MemberWorld world, CoordinationClient writer)
     {
         await writer.CreateAsync("/first");

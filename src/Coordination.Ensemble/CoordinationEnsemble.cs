@@ -142,7 +142,8 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
         {
             { Failure: { } failure } => $"the ensemble '{state.Options.Name}' of this process has failed "
                 + $"('{failure.Message}')",
-            { IsSuspended: true } => $"the ensemble '{state.Options.Name}' of this process has no quorum",
+            { IsSuspended: true } => $"the ensemble '{state.Options.Name}' of this process has no quorum, "
+                + "or is catching up",
             _ => null,
         });
 

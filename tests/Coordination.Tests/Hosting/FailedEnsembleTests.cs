@@ -58,6 +58,18 @@ public sealed class FailedEnsembleTests : IDisposable
         await host.StopAsync(Stop);
     }
 
+    [Fact]
+    public async Task A_host_does_not_wait_for_an_ensemble_that_has_failed()
+    {
+        await using InMemoryEnsemble failed = InMemoryEnsemble.Start();
+        failed.Ensemble.Fail(new IOException("The reason."));
+
+        Exception error =
+            await Assert.ThrowsAsync<InvalidOperationException>(() => StartAsync(c => c.UseInMemory(failed)));
+
+        Assert.Contains("The reason.", error.Message, StringComparison.Ordinal);
+    }
+
     private static async Task<IHost> StartAsync(Action<CoordinationBuilder> configure)
     {
         HostApplicationBuilder builder = Hosts.Builder();

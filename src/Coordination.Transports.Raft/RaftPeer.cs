@@ -16,7 +16,8 @@ public sealed record RaftPeer(byte Id, string Address)
 
     /// <summary>
     /// Returns the member that has an address of this machine, so that all machines can have the same configuration.
-    /// Use its number as <c>RaftReplicaOptions.Replica</c>. Host names are resolved, which may block.
+    /// Use its number as <c>RaftReplicaOptions.Replica</c>. Host names are resolved, which may block. If no
+    /// address fits, it returns the member whose host name begins with the name of this machine, up to the first dot.
     /// </summary>
     /// <param name="members">All members.</param>
     /// <exception cref="InvalidOperationException">

@@ -14,12 +14,15 @@ internal static class LocalPeer
             .. NetworkInterface.GetAllNetworkInterfaces()
                 .SelectMany(card => card.GetIPProperties().UnicastAddresses).Select(unicast => unicast.Address),
         ],
-        Dns.GetHostAddresses);
+        Dns.GetHostAddresses,
+        Dns.GetHostName());
 
     /// <param name="members">All members.</param>
     /// <param name="own">The addresses of this machine.</param>
     /// <param name="resolve">Resolves a host name.</param>
-    public static RaftPeer Find(IReadOnlyList<RaftPeer> members, IPAddress[] own, Func<string, IPAddress[]> resolve)
+    /// <param name="name">The name of this machine.</param>
+    public static RaftPeer Find(
+        IReadOnlyList<RaftPeer> members, IPAddress[] own, Func<string, IPAddress[]> resolve, string name)
     {
         // Debian resolves the machine's own name to a loopback address that no interface lists.
         RaftPeer[] local =
@@ -27,6 +30,10 @@ internal static class LocalPeer
             .. members.Where(member => AddressesOf(PeerAddress.HostOf(member.Address), resolve)
                 .Any(address => IPAddress.IsLoopback(address) || own.Contains(address))),
         ];
+
+        // The name of a new pod is not resolved yet, or still means the pod before it.
+        if (local.Length == 0)
+            local = [.. members.Where(member => PeerAddress.HasName(member.Address) && IsNamed(member, name))];
         return local switch
         {
             [RaftPeer one] => one,
@@ -37,6 +44,9 @@ internal static class LocalPeer
                 $"The members {Describe(local)} all have addresses of this machine. Give each replica its number."),
         };
     }
+
+    private static bool IsNamed(RaftPeer member, string name) => string.Equals(
+        PeerAddress.HostOf(member.Address).Split('.')[0], name.Split('.')[0], StringComparison.OrdinalIgnoreCase);
 
     private static IPAddress[] AddressesOf(string host, Func<string, IPAddress[]> resolve)
     {

@@ -19,6 +19,14 @@ public sealed class LocalPeerTests
         Assert.Equal(id, Find("198.51.100.7", own).Id);
 
     [Fact]
+    public void A_pod_whose_name_still_means_the_pod_before_it_is_found_by_its_name()
+    {
+        RaftPeer[] pods = [new(1, "orders-1.orders:7101"), new(2, "orders-10.orders:7101")];
+
+        Assert.Equal(1, LocalPeer.Find(pods, own: [], _ => [IPAddress.Parse("192.0.2.9")], name: "orders-1").Id);
+    }
+
+    [Fact]
     public void A_loopback_address_belongs_to_every_machine() =>
         Assert.Equal(2, RaftPeer.FindLocal([Members[3], new(2, "127.0.1.1:7101")]).Id);
 
@@ -38,5 +46,6 @@ public sealed class LocalPeerTests
         [.. own.Select(IPAddress.Parse)],
         host => host == "second"
             ? [IPAddress.Parse("192.0.2.22"), IPAddress.Parse("192.0.2.2")]
-            : throw new SocketException((int)SocketError.HostNotFound));
+            : throw new SocketException((int)SocketError.HostNotFound),
+        name: "machine");
 }

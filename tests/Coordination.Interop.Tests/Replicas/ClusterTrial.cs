@@ -28,12 +28,12 @@ internal static class ClusterTrial
         {
             await cluster.FoundAsync();
             TimeSpan end = Pace.Now + Time;
-            for (int round = 0; end - Pace.Now is { Ticks: > 0 } left; round++)
+            for (int round = 0; Pace.Now < end; round++)
             {
                 TimeSpan pause = round % BriskRounds == 0 ? BriskPause : CalmPause;
                 await using ClusterWork work = await ClusterWork.StartAsync(
                     cluster.ConnectString, $"/round-{round}", pause, unchecked(seed + (round << 8)));
-                await havoc.RageAsync(work, left < Round ? left : Round);
+                await havoc.RageAsync(work, Time < Round ? Time : Round); // A short rest may see no lock granted.
                 TestLog.Print($"Round {round + 1}: {await work.EndAsync()}.");
             }
 

@@ -14,6 +14,7 @@ internal sealed class DialTerms(SessionSettings settings)
 
     private int _failures;
     private int _unanswered; // Attempts in a row that no server answered.
+    private int _searches; // For a quorum, since a server began to serve the client.
     private bool _isWaiting;
     private long? _refusedSince;
 
@@ -105,7 +106,11 @@ internal sealed class DialTerms(SessionSettings settings)
     {
         _refusedSince = null;
         NeedsQuorum = false;
+        _searches = 0;
     }
+
+    /// <summary>Returns the transport on which to look for a quorum: the one in use first, then each in turn.</summary>
+    public int NextSought(int inUse) => (inUse + _searches++) % settings.TransportCount;
 
     /// <summary>A server with a quorum was found, while one without serves the client.</summary>
     public void FoundQuorum() => NeedsQuorum = true;

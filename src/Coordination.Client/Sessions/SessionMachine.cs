@@ -24,7 +24,6 @@ internal sealed class SessionMachine
     private SessionTicket? _resume;
     private SessionTimes _times;
     private int _transport;
-    private int _sought; // The transport on which a client without a quorum looks for one next.
     private long _dialledAt;
     private long _dialAt;
     private long _seekAt = long.MaxValue;
@@ -120,8 +119,7 @@ internal sealed class SessionMachine
         if (Phase == SessionPhase.Up && now >= _seekAt)
         {
             _seekAt = now + _times.SilenceLimit;
-            _outputs.Enqueue(new SessionOutput(SessionOutputKind.Seek, _sought));
-            _sought = (_sought + 1) % _settings.TransportCount;
+            _outputs.Enqueue(new SessionOutput(SessionOutputKind.Seek, _terms.NextSought(_transport)));
         }
 
         switch (Phase)
@@ -356,7 +354,6 @@ internal sealed class SessionMachine
         Session = Granted;
         Phase = SessionPhase.Up;
         _seekAt = Granted.IsReadOnly ? _heartbeat.HeardAt : long.MaxValue;
-        _sought = _transport;
         Put(how);
     }
 

@@ -86,7 +86,7 @@ internal static class RequestRouter
     {
         ServingState state = connection.State;
         long bytes = RequestRules.SizeOf(command.Body);
-        if (state.Rules.FindTooLong(bytes, command.Caller) is { } reason)
+        if (command.Body is not CloseSessionRequest && state.Rules.FindTooLong(bytes, command.Caller) is { } reason)
         {
             answer = new Answer<Response>(state.Tree.LastZxid, ErrorCode.BadArguments, reason);
             return true;

@@ -101,6 +101,7 @@ public sealed class SeenCertificateTests : IDisposable
             _time.Advance(TimeSpan.FromSeconds(1));
         }
 
+        Assert.Equal((0, 0), (atFirst.OtherCluster, atSecond.OtherCluster));
         return atSecond.First.IsCompleted;
     }
 

@@ -17,7 +17,7 @@ public sealed record RaftPeer(byte Id, string Address)
     /// <summary>
     /// Returns the member that has an address of this machine, so that all machines can have the same configuration.
     /// Use its number as <c>RaftReplicaOptions.Replica</c>. Host names are resolved, which may block. If no
-    /// address fits, it returns the member whose host name begins with the name of this machine, up to the first dot.
+    /// address fits, it compares the host names with this machine's name. Only the part before the first dot counts.
     /// </summary>
     /// <param name="members">All members.</param>
     /// <exception cref="InvalidOperationException">

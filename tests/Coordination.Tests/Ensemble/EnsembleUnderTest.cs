@@ -28,7 +28,7 @@ internal sealed class EnsembleUnderTest
     /// <summary>The log of an ensemble from <see cref="Delayed"/>.</summary>
     public DelayedLog Log => (DelayedLog)_log;
 
-    /// <summary>An ensemble whose log orders when the test says so.</summary>
+    /// <summary>Creates an ensemble with a <see cref="DelayedLog"/>.</summary>
     public static EnsembleUnderTest Delayed(Action<EnsembleOptions>? configure = null) =>
         new(configure, static time => new DelayedLog(time));
 

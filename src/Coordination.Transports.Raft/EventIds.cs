@@ -19,6 +19,8 @@ internal static class EventIds
     public const int PeerNotAccepted = 5013;
     public const int PeersUnauthenticated = 5014;
     public const int ImportLogsEndEarly = 5015;
+    public const int ImportLeftEphemeralsOut = 5016;
+    public const int ImportMissesAcls = 5017;
     public const int MembersMissing = 5020;
     public const int NoMember = 5021;
     public const int OtherDirectory = 5022;

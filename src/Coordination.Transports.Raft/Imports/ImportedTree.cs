@@ -11,21 +11,43 @@ namespace Coordination.Transports.Raft.Imports;
 /// </summary>
 internal sealed class ImportedTree(ulong pathSeed)
 {
+    private static readonly Acl[] NoAccess = [new(Permissions.None, AuthId.Anyone)];
+
     private readonly TreeState _state = new(new TreeSettings { PathSeed = pathSeed });
     private readonly ImportedSessions _sessions = new();
+
+    // Transactions may still delete these znodes, or give them an ACL.
+    private readonly List<string> _invalid = [];
+    private readonly HashSet<string> _withoutAcl = [];
 
     private ZnodeStore Store => _state.Store;
 
     /// <summary>The latest time of any znode or transaction.</summary>
     public long TimeMs { get; set; }
 
+    /// <summary>The znodes whose ACL is in no file. They allow nothing.</summary>
+    public IReadOnlyCollection<string> WithoutAcl => _withoutAcl;
+
+    /// <summary>The first znode with a path that only ZooKeeper before 3.5 accepted; null if there is none.</summary>
+    public string? FirstInvalid => _invalid.Find(path => Store.Walk(path, out _) is not null);
+
     /// <summary>Returns the number of an ACL. It is valid until the import ends.</summary>
     public int Intern(IReadOnlyList<Acl> acl) => _state.Acls.Intern(acl.Count == 0 ? Acl.Open : acl);
+
+    /// <summary>
+    /// Returns the number of an ACL that allows nothing, for a znode whose own is not in the snapshot. ZooKeeper writes
+    /// the ACLs before the znodes, so the ACL may be newer (ZOOKEEPER-4846). A later transaction then has it.
+    /// </summary>
+    public int InternMissing(string path)
+    {
+        _withoutAcl.Add(path.Length == 0 ? "/" : path);
+        return Intern(NoAccess);
+    }
 
     public void OpenSession(long session, int timeoutMs) => _sessions.Open(session, timeoutMs);
 
     /// <summary>
-    /// Adds a znode of a snapshot. Returns false if its path is invalid or exists already, or if its parent is missing.
+    /// Adds a znode of a snapshot. Returns false if it has no name or exists already, or if its parent is missing.
     /// </summary>
     public bool TryAdd(string path, in ZnodeContent content, int acl, in PersistedStat stat)
     {
@@ -36,9 +58,10 @@ internal sealed class ImportedTree(ulong pathSeed)
             return true;
         }
 
-        if (ZPathRules.FindFault(path) is not null
+        if (path[0] != '/' || path[^1] == '/'
             || Find(path, out ReadOnlySpan<char> name, out int parent) is not null || parent < 0)
             return false;
+        Check(path);
         Link(parent, name, content, acl, stat);
         return true;
     }
@@ -48,6 +71,10 @@ internal sealed class ImportedTree(ulong pathSeed)
     {
         if (Store.Walk(ReservedPaths.Quota, out int quota) is null)
             return false;
+
+        // ZooKeeper 3.4 had no such znode, and a single server does not add it when it is upgraded.
+        if (Find(ReservedPaths.Config, out ReadOnlySpan<char> name, out int parent) is null)
+            Link(parent, name, default, Intern(Acl.ReadOnly), default(PersistedStat) with { Aversion = -1 });
         _state.Quotas.RootSlot = quota;
         _state.Quotas.RecountAll();
         return true;
@@ -69,8 +96,14 @@ internal sealed class ImportedTree(ulong pathSeed)
         int counted = creates == -1 ? parent.Creates + 1 : creates;
         if (counted > parent.Creates)
             Store.Replace(parentSlot, parent.With(parent.Extended with { Creates = counted, Pzxid = stat.Czxid }));
-        if (there is null)
-            _state.Quotas.Created(path, Link(parentSlot, name, content, acl, stat));
+        if (there is { } existing)
+        {
+            SetAcl(path, acl, existing.Extended.Aversion);
+            return;
+        }
+
+        Check(path);
+        _state.Quotas.Created(path, Link(parentSlot, name, content, acl, stat));
     }
 
     public void Delete(string path, long zxid)
@@ -101,6 +134,7 @@ internal sealed class ImportedTree(ulong pathSeed)
 
     public void SetAcl(string path, int acl, int version)
     {
+        _withoutAcl.Remove(path);
         if (Store.Walk(path, out int slot) is { } znode)
             Store.Replace(slot, znode.WithAcl(acl, version));
     }
@@ -111,20 +145,32 @@ internal sealed class ImportedTree(ulong pathSeed)
         DeleteEphemerals(session, zxid);
     }
 
+    /// <summary>
+    /// Deletes the ephemeral znodes whose session is not open, as <c>ZooKeeperServer.loadData</c> does. Returns them.
+    /// </summary>
+    public ZPath[] DeleteOwnerless(long zxid) =>
+        [.. _sessions.WithoutTimeout().SelectMany(dead => DeleteEphemerals(dead, zxid))];
+
     /// <summary>Returns the tree after the last transaction.</summary>
     public ZnodeTree Finish(long zxid)
     {
-        foreach (long dead in _sessions.WithoutTimeout())
-            DeleteEphemerals(dead, zxid); // As ZooKeeperServer.loadData does.
         _sessions.MoveTo(_state.Sessions);
         _state.Acls.Sweep();
         return new ZnodeTree(_state, new Zxid(zxid), TimeMs);
     }
 
-    private void DeleteEphemerals(long session, long zxid)
+    private void Check(string path)
     {
-        foreach (ZPath path in Store.Ephemerals.Of(session).Select(Store.PathOf).ToArray())
+        if (ZPathRules.FindFault(path) is not null)
+            _invalid.Add(path);
+    }
+
+    private ZPath[] DeleteEphemerals(long session, long zxid)
+    {
+        ZPath[] paths = [.. Store.Ephemerals.Of(session).Select(Store.PathOf)];
+        foreach (ZPath path in paths)
             Delete(path.Value, zxid);
+        return paths;
     }
 
     // The snapshot may already have the children of a later znode with the same path.
@@ -147,6 +193,7 @@ internal sealed class ImportedTree(ulong pathSeed)
             string path = Store.PathOf(slots[i]).Value;
             int length = Store[slots[i]].DataLength;
             Store.Unlink(slots[i]);
+            _withoutAcl.Remove(path);
             _state.Quotas.Charge(path, -length, znodes: -1);
         }
     }

@@ -30,5 +30,17 @@ internal sealed partial class ZooKeeperImport
             "The transaction logs in {Directory} end at {Last}, before the snapshot at {Snapshot}. If ZooKeeper had a "
             + "dataLogDir, name it too, or its later writes are missing.")]
         public static partial void LogsEndEarly(ILogger logger, string directory, Zxid last, Zxid snapshot);
+
+        [LoggerMessage(
+            EventIds.ImportLeftEphemeralsOut,
+            LogLevel.Warning,
+            "{Count} ephemeral znodes have no open session, and are left out, as ZooKeeper does. One is {Path}.")]
+        public static partial void Ownerless(ILogger logger, int count, ZPath path);
+
+        [LoggerMessage(
+            EventIds.ImportMissesAcls,
+            LogLevel.Warning,
+            "ZooKeeper has lost the ACLs of {Count} znodes, so only the super user has access to them. One is {Path}.")]
+        public static partial void WithoutAcl(ILogger logger, int count, string path);
     }
 }

@@ -45,12 +45,28 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
                 ReadLog(tree, path, snapshot, isLast: path == paths[^1]);
             if (paths.Length > 0 && _logged < snapshot)
                 Log.LogsEndEarly(logger, logs, new Zxid(_logged), new Zxid(snapshot));
-            return tree.Finish(_zxid);
+            return Finish(tree, data);
         }
         catch (Exception error) when (error is UnauthorizedAccessException or (IOException and not StorageException))
         {
             throw DiskError.Translate(error, data, "read");
         }
+    }
+
+    private ZnodeTree Finish(ImportedTree tree, string directory)
+    {
+        if (tree.DeleteOwnerless(_zxid) is [var first, ..] ownerless)
+            Log.Ownerless(logger, ownerless.Length, first);
+        if (tree.FirstInvalid is { } invalid)
+        {
+            throw new StorageException(StorageFault.Foreign,
+                $"{directory} has the znode {invalid}, which no present client can use: {ZPathRules.FindFault(invalid)}"
+                + ". Delete it in ZooKeeper, and import again.");
+        }
+
+        if (tree.WithoutAcl.Min(StringComparer.Ordinal) is { } closed)
+            Log.WithoutAcl(logger, tree.WithoutAcl.Count, closed);
+        return tree.Finish(_zxid);
     }
 
     private ImportedTree ReadSnapshot(string directory)
@@ -88,7 +104,8 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
             if (transactions.Apply(transaction, snapshot, out long zxid) is { } fault)
                 throw log.Damaged(fault);
             _logged = Math.Max(_logged, zxid);
-            if (zxid > _zxid + 1 && zxid >> EpochBits == _zxid >> EpochBits)
+            bool beginsEpoch = zxid >> EpochBits > _zxid >> EpochBits && (uint)zxid <= 1;
+            if (zxid > _zxid + 1 && !beginsEpoch)
                 Log.Missing(logger, new Zxid(_zxid), new Zxid(zxid), path);
             _zxid = Math.Max(_zxid, zxid);
         }

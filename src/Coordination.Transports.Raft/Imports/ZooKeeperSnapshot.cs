@@ -84,7 +84,7 @@ internal static class ZooKeeperSnapshot
         {
             byte[] data = input.Buffer(out bool isNull).ToArray();
             if (!acls.TryGetValue(input.Int64(), out int acl))
-                throw input.Damaged($"lacks the ACL of {path}, which is needed");
+                acl = tree.InternMissing(path);
             if (!tree.TryAdd(path, new ZnodeContent(data, isNull), acl, PersistedStat.Read(input)))
                 throw input.Damaged($"has the invalid or misplaced znode {path}, which ends");
         }

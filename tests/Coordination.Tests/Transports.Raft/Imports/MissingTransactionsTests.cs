@@ -1,8 +1,5 @@
-using System.Buffers.Binary;
-using System.Text;
 using Coordination.Tests.Ensemble;
 using Coordination.Transports.Raft;
-using Coordination.Transports.Raft.Imports;
 
 namespace Coordination.Tests.Transports.Raft.Imports;
 
@@ -11,74 +8,50 @@ namespace Coordination.Tests.Transports.Raft.Imports;
 /// </summary>
 public sealed class MissingTransactionsTests : IDisposable
 {
-    private const long SnapshotZxid = 0x64;
-    private const int StatBytes = 60;
-
-    private readonly string _zooKeeper = Directory.CreateTempSubdirectory("coordination-zookeeper-").FullName;
+    private readonly ZooKeeperFiles _files = new();
+    private readonly RecordingLogger _log = new();
     private readonly string _replica = Directory.CreateTempSubdirectory("coordination-import-").FullName;
 
-    public MissingTransactionsTests() =>
-        File.WriteAllBytes(Path.Combine(_zooKeeper, $"snapshot.{SnapshotZxid:x}"), MakeSnapshot());
+    public MissingTransactionsTests() => _files.WriteSnapshot();
 
     public void Dispose()
     {
-        Directory.Delete(_zooKeeper, recursive: true);
+        _files.Dispose();
+        _log.Dispose();
         Directory.Delete(_replica, recursive: true);
     }
 
     [Fact]
     public void A_snapshot_without_any_log_is_refused_unless_that_is_meant()
     {
-        IOException refused = Assert.ThrowsAny<IOException>(() => RaftReplica.ImportZooKeeper(_replica, _zooKeeper));
-        Zxid imported = RaftReplica.ImportZooKeeper(_replica, _zooKeeper, _zooKeeper + "/");
+        IOException refused = Assert.ThrowsAny<IOException>(() => RaftReplica.ImportZooKeeper(_replica, _files.Folder));
+        Zxid imported = RaftReplica.ImportZooKeeper(_replica, _files.Folder, _files.Folder + "/");
 
         Assert.Contains("Name the dataLogDir", refused.Message, StringComparison.Ordinal);
-        Assert.Equal(SnapshotZxid, imported.Value);
+        Assert.Equal(ZooKeeperFiles.SnapshotZxid, imported.Value);
     }
 
     [Fact]
     public void Logs_that_end_before_the_snapshot_are_warned_of()
     {
-        File.WriteAllBytes(Path.Combine(_zooKeeper, "log.1"), []);
-        var log = new RecordingLogger();
+        File.WriteAllBytes(Path.Combine(_files.Folder, "log.1"), []);
 
-        RaftReplica.ImportZooKeeper(_replica, _zooKeeper, logger: log);
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
 
-        Assert.Contains("dataLogDir", Assert.Single(log.Lines).Text, StringComparison.Ordinal);
+        Assert.Contains("dataLogDir", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
     }
 
-    /// <summary>One with nothing but the znodes that every ZooKeeper has.</summary>
-    private static byte[] MakeSnapshot()
+    [Theory]
+    [InlineData(0x65, 0)]
+    [InlineData(0x66, 1)]
+    [InlineData(0x3_0000_0001, 0)]
+    [InlineData(0x3_0000_0002, 1)]
+    public void A_gap_is_warned_of_also_at_the_beginning_of_an_epoch(long next, int warnings)
     {
-        using var file = new MemoryStream();
-        file.Write("ZKSN\0\0\0\u0002"u8);
-        file.Write(new byte[sizeof(long) + sizeof(int) + sizeof(int)]); // An id, no session and no ACL.
-        foreach (string path in (string[])["", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"])
-        {
-            WriteText(file, path);
-            file.Write(new byte[sizeof(int)]); // No data.
-            WriteInt64(file, -1); // The open ACL.
-            file.Write(new byte[StatBytes]);
-        }
+        _files.Create(next, "/a");
 
-        WriteText(file, "/");
-        WriteInt64(file, Adler32.Of(file.ToArray()));
-        WriteText(file, "/");
-        return file.ToArray();
-    }
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
 
-    private static void WriteText(MemoryStream file, string text)
-    {
-        byte[] length = new byte[sizeof(int)];
-        BinaryPrimitives.WriteInt32BigEndian(length, text.Length);
-        file.Write(length);
-        file.Write(Encoding.ASCII.GetBytes(text));
-    }
-
-    private static void WriteInt64(MemoryStream file, long value)
-    {
-        byte[] bytes = new byte[sizeof(long)];
-        BinaryPrimitives.WriteInt64BigEndian(bytes, value);
-        file.Write(bytes);
+        Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportMissesTransactions));
     }
 }

@@ -1,0 +1,83 @@
+using Coordination.Tests.Ensemble;
+using Coordination.Transports.Raft;
+
+namespace Coordination.Tests.Transports.Raft.Imports;
+
+/// <summary>Snapshots of a ZooKeeper that was upgraded from an old version, or was busy while it wrote them.</summary>
+public sealed class OddSnapshotTests : IDisposable
+{
+    private const long Next = ZooKeeperFiles.SnapshotZxid + 1;
+
+    private readonly ZooKeeperFiles _files = new();
+    private readonly RecordingLogger _log = new();
+    private readonly string _replica = Directory.CreateTempSubdirectory("coordination-import-").FullName;
+
+    public void Dispose()
+    {
+        _files.Dispose();
+        _log.Dispose();
+        Directory.Delete(_replica, recursive: true);
+    }
+
+    [Fact]
+    public async Task A_tree_without_the_znode_of_the_config_gets_one()
+    {
+        _files.Znodes.Remove(new("/zookeeper/config"));
+
+        await using RaftReplica replica = Import();
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport);
+
+        Assert.Equal(Acl.ReadOnly, (await client.GetAclAsync("/zookeeper/config")).Acl);
+    }
+
+    [Fact]
+    public async Task A_missing_acl_comes_from_the_log_or_else_allows_nothing()
+    {
+        _files.Znodes.AddRange([new("/created", Acl: 7), new("/deleted", Acl: 7), new("/lost", Acl: 8)]);
+        _files.Create(Next, "/created");
+        _files.Delete(Next + 1, "/deleted");
+
+        await using RaftReplica replica = Import();
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport);
+
+        Assert.Equal(Acl.ReadOnly, (await client.GetAclAsync("/created")).Acl);
+        var refused = await Assert.ThrowsAsync<RequestRejectedException>(() => client.GetAsync("/lost").AsTask());
+        Assert.Equal(ErrorCode.NoAuth, refused.Code);
+        Assert.Matches("ACLs of 1 znodes.* One is /lost", Assert.Single(_log.Lines).Text);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_name_that_is_no_longer_valid_is_refused_until_it_is_deleted(bool isInLog)
+    {
+        const string path = "/a\u007f";
+        if (!isInLog)
+            _files.Znodes.Add(new(path));
+        _files.Create(Next, isInLog ? path : "/other");
+
+        IOException refused = Assert.ThrowsAny<IOException>(Import);
+        _files.Delete(Next + 1, path);
+        await using RaftReplica replica = Import();
+
+        Assert.Contains("U+007F at index 2. Delete it in ZooKeeper", refused.Message, StringComparison.Ordinal);
+        Assert.Empty(_log.Lines);
+    }
+
+    [Fact]
+    public async Task Ephemeral_znodes_without_a_session_are_warned_of()
+    {
+        _files.Znodes.Add(new("/lives", Owner: long.MinValue | 60_000)); // A time to live of ZooKeeper 3.5.3.
+
+        await using RaftReplica replica = Import();
+
+        Assert.Matches("^1 ephemeral znodes.* One is /lives", Assert.Single(_log.Lines).Text);
+    }
+
+    private RaftReplica Import()
+    {
+        _files.WriteSnapshot();
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, _files.Folder, _log);
+        return RaftReplica.Start(new RaftReplicaOptions { Directory = _replica });
+    }
+}

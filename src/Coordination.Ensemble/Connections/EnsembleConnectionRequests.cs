@@ -112,7 +112,9 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         if (RequestKind.IsWrite<T>() && _pending is { Count: > 0 } && !PlantedBugs.IsOn(PlantedBugs.RefusedOutOfTurn))
         {
             // Refused before it came to the log, and answered when the writes before it are.
-            Decide(Await(header.Xid, endsSession: false, bytes: 0), answer);
+            var refused = new LoggedWrite(connection, header.Xid, endsSession: false);
+            refused.Refuse(answer);
+            AddPending(refused);
             return;
         }
 
@@ -137,27 +139,17 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
             State.Sessions.End(session.Id, CloseReason.SessionClosed);
     }
 
-    /// <summary>
-    /// Adds a write that goes to the log. The log hands it back with the object that is returned here.
-    /// </summary>
-    public LoggedWrite Await(int xid, bool endsSession, long bytes)
+    /// <summary>Adds a write that the log has taken, and will hand back.</summary>
+    public void Await(LoggedWrite write)
     {
-        var write = new LoggedWrite(connection, xid, endsSession) { Bytes = bytes };
         _writesInLog++;
         AddPending(write);
-        return write;
     }
 
     private void AddPending(PendingRequest request)
     {
         _pendingBytes += request.Bytes;
         (_pending ??= new()).Enqueue(request);
-    }
-
-    private void Decide(LoggedWrite write, in Answer<Response> answer)
-    {
-        _writesInLog--;
-        write.Decide(answer);
     }
 
     /// <summary>
@@ -171,7 +163,8 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
             return; // Closed while it was on its way: the client was told that its outcome is unknown.
         if (_pending is null || !_pending.TryPeek(out PendingRequest? oldest) || (oldest != write && !oldest.IsReady))
             throw new InvalidOperationException("The log handed back a write that is not the oldest of its session.");
-        Decide(write, answer);
+        _writesInLog--;
+        write.Decide(answer);
         AnswerPending();
     }
 

@@ -10,6 +10,7 @@ namespace Coordination.Ensemble.Connections;
 internal sealed class LoggedWrite(EnsembleConnection connection, int xid, bool endsSession) : PendingRequest
 {
     private Answer<Response>? _answer;
+    private bool _isRefused;
 
     public EnsembleConnection Connection => connection;
 
@@ -21,7 +22,16 @@ internal sealed class LoggedWrite(EnsembleConnection connection, int xid, bool e
     /// <summary>Its outcome is known. The answer waits for its turn.</summary>
     public void Decide(in Answer<Response> answer) => _answer = answer;
 
-    public override void Answer(EnsembleConnectionRequests requests) =>
-        requests.Answer(
-            xid, _answer ?? throw new InvalidOperationException("It is not known yet what came of the write."));
+    /// <summary>
+    /// It never comes to the log. The answer waits for its turn, and gets the zxid of that moment: Java's client takes
+    /// the zxid of each answer for the newest that it has seen.
+    /// </summary>
+    public void Refuse(in Answer<Response> answer) => (_answer, _isRefused) = (answer, true);
+
+    public override void Answer(EnsembleConnectionRequests requests)
+    {
+        Answer<Response> answer =
+            _answer ?? throw new InvalidOperationException("It is not known yet what came of the write.");
+        requests.Answer(xid, _isRefused ? answer with { Zxid = connection.State.Tree.LastZxid } : answer);
+    }
 }

@@ -101,8 +101,9 @@ internal static class RequestRouter
             SendAway(connection);
         if (isBusy)
             return connection.Phase != ConnectionPhase.Closed;
-        LoggedWrite write = connection.Requests.Await(xid, endsSession, bytes);
-        state.Log.TryOrder(command, write, out _, out _);
+        var write = new LoggedWrite(connection, xid, endsSession) { Bytes = bytes };
+        state.Log.TryOrder(command, write, out _, out _); // It reads lists of the application, which may throw.
+        connection.Requests.Await(write);
         return false;
     }
 

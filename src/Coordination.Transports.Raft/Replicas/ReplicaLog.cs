@@ -56,9 +56,10 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
         (zxid, timeMs) = (default, 0);
         Command timed = command with { TimeMs = time.GetUtcNow().ToUnixTimeMilliseconds() };
         ReadOnlyMemory<byte> payload =
-            _payloads.Write(new EntryOrigin(replica, ++_number), timed, stays: _leads && !isAlone);
+            _payloads.Write(new EntryOrigin(replica, _number + 1), timed, stays: _leads && !isAlone);
         (_begun, _begunBytes) = (_begun + 1, _begunBytes + payload.Length);
-        Core?.Post(new CoreMessage(null, new Proposed(_number, origin, payload)));
+        var proposed = new Proposed(++_number, origin, payload);
+        Core?.Post(new CoreMessage(null, proposed));
         return false;
     }
 

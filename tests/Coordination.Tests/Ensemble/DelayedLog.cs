@@ -19,8 +19,13 @@ internal sealed class DelayedLog(SteppedTime time) : ICommandLog
     /// <inheritdoc />
     public bool IsBusy { get; set; }
 
+    /// <summary>Whether commands cannot be encoded, as if a list of the application threw.</summary>
+    public bool Throws { get; set; }
+
     public bool TryOrder(in Command command, object? origin, out Zxid zxid, out long timeMs)
     {
+        if (Throws)
+            throw new InvalidOperationException("The list was changed.");
         _proposed.Enqueue((command, origin));
         (zxid, timeMs) = (Zxid.None, 0);
         return false;

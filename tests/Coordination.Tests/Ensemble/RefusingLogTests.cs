@@ -33,6 +33,21 @@ public class RefusingLogTests
         Commit();
 
         Assert.Equal(["1 Ok", "2 BadArguments", "3 Ok"], _client.Sink.Told);
+        Assert.All(_client.Sink.Answers, told => Assert.Equal(Ensemble.LastZxid, told.Answer.Zxid));
+    }
+
+    [Fact]
+    public void A_write_that_cannot_be_encoded_does_not_hold_up_the_next()
+    {
+        Log.Throws = true;
+        Assert.Throws<InvalidOperationException>(() => _client.Send(Create("/a")));
+        Log.Throws = false;
+        int next = _client.Send(Create("/b"));
+
+        Commit();
+
+        Assert.Null(Ensemble.Failure);
+        Assert.Equal([$"{next} Ok"], _client.Sink.Told);
     }
 
     [Fact]

@@ -29,6 +29,9 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
     /// <summary>Called when an operation ends the process.</summary>
     public Action? Stopped { get; init; }
 
+    /// <summary>The number of files that were opened or created, and not closed.</summary>
+    public int OpenFiles { get; private set; }
+
     public IReadOnlyDictionary<string, SimulatedFile> Files => _files;
 
     public string Locate(string name) => $"disk:{name}";
@@ -51,14 +54,14 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
             Change(name, files => files[name] = file);
         }
 
-        return new Handle(this, name, file);
+        return OpenHandle(name, file);
     }
 
     public IStorageFile? Open(string name)
     {
         CheckWritable(name);
         RequireHandle(name);
-        return _files.TryGetValue(name, out SimulatedFile? file) ? new Handle(this, name, file) : null;
+        return _files.TryGetValue(name, out SimulatedFile? file) ? OpenHandle(name, file) : null;
     }
 
     public void Rename(string from, string to)
@@ -208,8 +211,16 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
             throw DiskError.Of(DiskError.ReadOnly, "Read-only file system", Locate(name), "written");
     }
 
+    private Handle OpenHandle(string name, SimulatedFile file)
+    {
+        OpenFiles++;
+        return new Handle(this, name, file);
+    }
+
     private sealed class Handle(SimulatedDisk disk, string name, SimulatedFile file) : IStorageFile
     {
+        private bool _isClosed;
+
         public long Length => file.Length;
 
         public int Read(long offset, Span<byte> into)
@@ -241,6 +252,8 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
 
         public void Dispose()
         {
+            disk.OpenFiles -= _isClosed ? 0 : 1;
+            _isClosed = true;
         }
     }
 

@@ -56,16 +56,16 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
     /// <summary>Stops the actor, and waits until its present work has ended. Call it only once.</summary>
     public async ValueTask StopAsync()
     {
-        Completion<bool> ended;
+        Completion<bool>? ended;
         lock (_gate)
         {
             _isOver = true;
-            if (!_isRunning)
-                return;
-            _ended = ended = new Completion<bool>(scheduler);
+            _ended = ended = _isRunning ? new Completion<bool>(scheduler) : null;
         }
 
-        await ended.Task.ConfigureAwait(false);
+        if (ended is not null)
+            await ended.Task.ConfigureAwait(false);
+        OnStopped();
     }
 
     void IThreadPoolWorkItem.Execute() => ActorThread.Run(this, scheduler);
@@ -96,6 +96,12 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
 
     /// <summary>Processes all messages that have arrived since the last call, in order.</summary>
     protected abstract void On(List<T> messages);
+
+    /// <summary>Releases what the actor holds, after its last work.</summary>
+    protected virtual void OnStopped()
+    {
+        // Most actors hold only memory.
+    }
 
     private bool TryTake()
     {

@@ -45,6 +45,8 @@ internal sealed partial class SnapshotReceiver(
         }
     }
 
+    protected override void OnStopped() => End();
+
     private void TryTake(byte peer, PeerMessage.SnapshotPart part)
     {
         try
@@ -56,6 +58,11 @@ internal sealed partial class SnapshotReceiver(
             // The leader gets no answer, and begins again when its patience ends.
             CountFailure("this replica has no free file handle");
             End();
+        }
+        catch (StorageException)
+        {
+            End(); // The replica fails, perhaps because this file has filled the disk.
+            throw;
         }
     }
 

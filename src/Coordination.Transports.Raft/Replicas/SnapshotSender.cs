@@ -75,6 +75,12 @@ internal sealed partial class SnapshotSender(
         _isSending = _sendings.Count > 0;
     }
 
+    protected override void OnStopped()
+    {
+        foreach (Sending sending in _sendings.Values)
+            sending.File.Dispose();
+    }
+
     private void Begin(byte peer, long term, long logStart)
     {
         if (_sendings.Remove(peer, out Sending? old))

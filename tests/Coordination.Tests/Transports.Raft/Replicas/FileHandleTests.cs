@@ -75,6 +75,23 @@ public sealed class FileHandleTests
         Assert.Equal(1, Count(worlds, EventIds.SnapshotReceived));
     });
 
+    [Fact]
+    public Task Replicas_that_end_during_a_transfer_close_its_files() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await world.StopAsync(3);
+        await WriteAsync(simulation, world.Replicas[1], 3, bytes: 900_000);
+        await WriteAsync(simulation, world.Replicas[1], 100, bytes: 0);
+        world.Start(3, 1, 2, 3);
+        while (!world.DiskOf(3).Files.Keys.Any(name => name.EndsWith(".received.tmp", StringComparison.Ordinal)))
+            await world.PassAsync(1);
+
+        await Task.WhenAll(world.Replicas.Values.Select(replica => replica.DisposeAsync().AsTask()));
+
+        Assert.All(world.Replicas.Keys, id => Assert.Equal(0, world.DiskOf(id).OpenFiles));
+    });
+
     private static int Count(ReplicaUnderTest[] worlds, int id) =>
         worlds.Sum(world => world.Log.Lines.Count(line => line.Id == id));
 

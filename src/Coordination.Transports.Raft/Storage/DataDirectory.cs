@@ -111,6 +111,10 @@ internal sealed class DataDirectory : IDisposable
                 $"{Storage.Locate(IdentityName)} belongs to replica {Identity.ReplicaId}, not to replica {replicaId}.");
         }
 
+        // It is empty before the first snapshot, and some programs copy no empty directories.
+        if (Identity.HasJoined)
+            Storage.CreateDirectory(SnapshotFiles.Directory);
+
         // A killed process may have left a file name that is not durable yet.
         Storage.SyncDirectory("");
     }

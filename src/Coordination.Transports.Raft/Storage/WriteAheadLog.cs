@@ -130,8 +130,9 @@ internal sealed class WriteAheadLog : IDisposable
         Flush();
         bool hasRoom = DeleteUnneeded();
 
-        // The log stays behind the first snapshot. If the disk is still full, the next snapshot frees it.
-        if (Shortage is not null && (hasRoom || _state.OlderSnapshot.Index == 0))
+        // The log stays behind the newer snapshot. If the disk is still full, the next snapshot frees it.
+        bool canFreeMore = _segments.Count > 1 && _segments[1].State.Last.Index <= position.Index;
+        if (Shortage is not null && (hasRoom || canFreeMore || _state.OlderSnapshot.Index == 0))
             _preparer.Begin();
         _isBroken = false;
     }

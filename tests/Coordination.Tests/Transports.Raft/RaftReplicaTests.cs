@@ -63,7 +63,6 @@ public sealed class RaftReplicaTests : IDisposable
         }
 
         // A snapshot of the first ones fails while a later one is applied.
-        Directory.Delete(Path.Combine(_directory, "snap"));
         CancellationToken testEnds = TestContext.Current.CancellationToken;
         using var hasFailed = new ManualResetEventSlim();
         int applied = 0;
@@ -81,7 +80,9 @@ public sealed class RaftReplicaTests : IDisposable
         };
         options.Applied = (_, _) =>
         {
-            if (++applied != commands)
+            if (++applied == 1)
+                Directory.Delete(Path.Combine(_directory, "snap"));
+            if (applied != commands)
                 return;
             hasFailed.Wait(testEnds);
             wasFree = Enumerable.Range(0, 5_000).Any(_ => IsFree());
@@ -91,6 +92,17 @@ public sealed class RaftReplicaTests : IDisposable
 
         Assert.False(wasFree);
         Assert.True(IsFree());
+    }
+
+    [Fact]
+    public async Task The_directory_of_snapshots_is_made_again_if_a_copy_has_left_it_out()
+    {
+        await Start().DisposeAsync();
+        Directory.Delete(Path.Combine(_directory, "snap"));
+
+        await using RaftReplica replica = Start();
+
+        Assert.True(Directory.Exists(Path.Combine(_directory, "snap")));
     }
 
     [Fact]

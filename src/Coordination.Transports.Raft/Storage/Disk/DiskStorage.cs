@@ -158,7 +158,10 @@ internal sealed class DiskStorage(string root) : IStorage
     {
         public void Dispose()
         {
+            if (directory is not null)
+                Posix.Unlock(directory);
             directory?.Dispose();
+            Posix.Unlock(file);
             file.Dispose();
         }
     }

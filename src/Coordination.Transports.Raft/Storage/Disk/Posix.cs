@@ -13,6 +13,7 @@ internal static partial class Posix
     private const string CLibrary = "libc";
     private const int Interrupted = 4;              // EINTR
     private const int ExclusiveWithoutWaiting = 6;  // LOCK_EX | LOCK_NB
+    private const int Unlocked = 8;                 // LOCK_UN
     private const int LinuxCloseOnExec = 0x80000;   // O_CLOEXEC; O_RDONLY is 0.
     private const int OtherCloseOnExec = 0x1000000; // The value of macOS.
 
@@ -55,6 +56,16 @@ internal static partial class Posix
     }
 
     /// <summary>
+    /// Unlocks a file or a directory. Closing it is not enough: a child process that the application is just starting
+    /// has a copy of each handle.
+    /// </summary>
+    public static void Unlock(SafeFileHandle file)
+    {
+        if (!OperatingSystem.IsWindows() && !file.IsClosed)
+            _ = FLock(file, Unlocked); // If it fails, closing unlocks.
+    }
+
+    /// <summary>
     /// Locks a directory itself, until the handle is disposed. Returns null if this is impossible: on Windows, and on
     /// some file systems.
     /// </summary>
@@ -83,7 +94,10 @@ internal static partial class Posix
     private static SafeFileHandle OpenDirectory(string path)
     {
         // Without O_DIRECTORY, whose value depends on the processor.
-        int descriptor = Open(path, OperatingSystem.IsLinux() ? LinuxCloseOnExec : OtherCloseOnExec);
+        int descriptor;
+        do
+            descriptor = Open(path, OperatingSystem.IsLinux() ? LinuxCloseOnExec : OtherCloseOnExec);
+        while (descriptor < 0 && Marshal.GetLastPInvokeError() == Interrupted);
         return descriptor >= 0 ? new SafeFileHandle(descriptor, ownsHandle: true) : throw LastError(path, "opened");
     }
 

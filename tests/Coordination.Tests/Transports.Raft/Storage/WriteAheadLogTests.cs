@@ -292,6 +292,28 @@ public sealed class WriteAheadLogTests
         Assert.Null(log.Shortage);
     }
 
+    /// <summary>The next attempt fails anew if the disk is still full, and that calls for the next snapshot.</summary>
+    [Fact]
+    public void The_next_segment_is_tried_again_if_only_a_second_snapshot_makes_room()
+    {
+        var work = new LaterWork();
+        using DataDirectory directory = OpenMember(_disk, _options with { Background = work });
+        using WriteAheadLog log = WriteAheadLog.Open(directory, out _);
+        Save(directory.Snapshots, new LogPosition(5, 1));
+        log.InstalledAt(new LogPosition(5, 1));
+        log.Append(Write(Entries(6, 25, bytes: 1000)));
+        _disk.Plan = (_disk.Steps + 1, DiskFault.Full);
+        work.Run();
+        Assert.NotNull(log.Shortage);
+        _disk.Spare();
+
+        Save(directory.Snapshots, log.Last);
+        log.SnapshotAt(log.Last);
+        work.Run();
+
+        Assert.Null(log.Shortage);
+    }
+
     private int Files(string extension) =>
         _disk.List("log").Count(file => file.EndsWith(extension, StringComparison.Ordinal));
 

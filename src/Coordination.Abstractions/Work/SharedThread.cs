@@ -14,4 +14,18 @@ internal static class SharedThread
 
     /// <summary>Marks the caller's thread for good.</summary>
     public static void Mark() => _isCurrent = true;
+
+    /// <summary>Marks the caller's thread until the result is disposed.</summary>
+    public static Marking MarkForNow()
+    {
+        var marking = new Marking(_isCurrent);
+        _isCurrent = true;
+        return marking;
+    }
+
+    /// <summary>Restores the earlier mark of the thread when it is disposed.</summary>
+    public readonly ref struct Marking(bool wasMarked)
+    {
+        public void Dispose() => _isCurrent = wasMarked;
+    }
 }

@@ -21,6 +21,7 @@ internal sealed class PeerInput(
 
     public void Execute()
     {
+        using SharedThread.Marking shared = SharedThread.MarkForNow();
         try
         {
             while (TryTakeTurn())

@@ -119,7 +119,7 @@ internal sealed class PeerLink(
         if (_refusedAt != 0 && links.Time.GetElapsedTime(_refusedAt) < Pause)
             return false;
         _outage.Try();
-        ActorThread.HandOn(); // Connecting may block.
+        using ActorThread.Absence absence = ActorThread.Leave(); // Connecting blocks, and calls the application.
         string[] known = KnownAddresses();
         int turn = _turn++ % known.Length;
         _address = known[turn];

@@ -62,6 +62,7 @@ internal sealed class PeerListener : IDisposable
 
     private void Listen()
     {
+        using SharedThread.Marking shared = SharedThread.MarkForNow();
         while (!_isOver)
         {
             try
@@ -90,6 +91,7 @@ internal sealed class PeerListener : IDisposable
 
     private void Serve(Socket socket)
     {
+        using SharedThread.Marking shared = SharedThread.MarkForNow();
         ReplicaIdentity peer = default;
         IPAddress? from = null;
         Stream? stream = null;

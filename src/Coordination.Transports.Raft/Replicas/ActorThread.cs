@@ -84,6 +84,18 @@ internal static class ActorThread
     }
 
     /// <summary>
+    /// Like <see cref="HandOn()"/>, and until the result is disposed, actors that this thread wakes start on other
+    /// threads at once. Call it before code of the application, which may wait for what it has asked of the replica.
+    /// </summary>
+    public static Absence Leave()
+    {
+        HandOn();
+        var absence = new Absence(_woken);
+        _woken = null;
+        return absence;
+    }
+
+    /// <summary>
     /// Begins to gather the actors that this thread wakes, until it calls <see cref="EndGathering()"/>. They then run
     /// on another thread. Returns false if the thread gathers already, or runs an actor.
     /// </summary>
@@ -152,6 +164,7 @@ internal static class ActorThread
 
     private static void Run(List<IActor> woken)
     {
+        using SharedThread.Marking shared = SharedThread.MarkForNow();
         _woken = woken;
         while (TakeNext(woken) is { } actor)
         {
@@ -192,6 +205,12 @@ internal static class ActorThread
         IActor actor = woken[next];
         woken.RemoveAt(next);
         return actor;
+    }
+
+    /// <summary>Ends what <see cref="Leave"/> began when it is disposed.</summary>
+    internal readonly ref struct Absence(List<IActor>? woken)
+    {
+        public void Dispose() => _woken = woken;
     }
 
     private sealed class Chain(List<IActor> actors) : IThreadPoolWorkItem

@@ -1,4 +1,3 @@
-using Coordination.Transports.Raft.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace Coordination.Transports.Raft.Replicas;
@@ -23,27 +22,6 @@ internal sealed partial class RunningReplica
             "The newest snapshot cannot be used, so an older one is used with the log after it. {Fault}")]
         public static partial void SnapshotLeftOut(ILogger logger, string fault);
 
-        /// <summary>A fault of the storage explains itself. Any other failure needs its stack trace.</summary>
-        public static void Failed(ILogger logger, Exception failure, string directory) => Failed(
-            logger, failure is StorageException ? null : failure, directory, AdviceFor(failure), failure.Message);
-
-        private static string AdviceFor(Exception failure) => (failure as StorageException)?.Fault switch
-        {
-            StorageFault.Full => "Make room on the disk, then start it again.",
-            StorageFault.Failed => "Check the disk, then start it again.",
-            StorageFault.TooNew => "Start it with the version of the other replicas.",
-            StorageFault.Foreign => "Correct its options or its directory, then start it again.",
-            StorageFault.Damaged => "Check the disk and the memory before you start it again.",
-            _ => "Start it again.",
-        };
-
-        [LoggerMessage(
-            EventIds.ReplicaFailed,
-            LogLevel.Critical,
-            "The replica in {Directory} has failed. All answered writes are on the disk. {Advice} {Reason}")]
-        private static partial void Failed(
-            ILogger logger, Exception? failure, string directory, string advice, string reason);
-
         [LoggerMessage(
             EventIds.ClockBehind,
             LogLevel.Warning,
@@ -51,9 +29,6 @@ internal sealed partial class RunningReplica
             + "wrong, or that of another replica was. Until the clocks have caught up, the times of new znodes stand "
             + "still, and znodes with a time-to-live live longer. Compare the clocks of the replicas.")]
         public static partial void ClockBehind(ILogger logger, byte replica, double minutes);
-
-        [LoggerMessage(EventIds.Removed, LogLevel.Warning, "{Reason}")]
-        public static partial void Removed(ILogger logger, string reason);
 
         [LoggerMessage(
             EventIds.OtherPeers,
@@ -80,11 +55,5 @@ internal sealed partial class RunningReplica
             LogLevel.Warning,
             "The change of member {Member} has taken {Seconds} s so far, and continues. {Reason}")]
         public static partial void ChangeWaits(ILogger logger, byte member, double seconds, string reason);
-
-        [LoggerMessage(
-            EventIds.CallbackFailed,
-            LogLevel.Error,
-            "A callback that runs when the replica fails has thrown an exception.")]
-        public static partial void CallbackFailed(ILogger logger, Exception error);
     }
 }

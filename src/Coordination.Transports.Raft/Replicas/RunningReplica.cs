@@ -25,7 +25,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     private readonly PeerSwitch _switch = new();
     private readonly ILogger _logger;
     private readonly IWorkScheduler _scheduler;
-    private readonly CancellationTokenSource _failed = new(); // Never disposed: it may be cancelled at any time.
+    private readonly FailureNotice _notice;
     private readonly Random _random;
     private readonly Exchanges _exchanges;
     private readonly SilentReplicas _silent;
@@ -48,7 +48,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         (_options, _directory, _peers, _random) = (options, directory, peers, random);
         _logger = SteadyLogger.Apart<RaftReplica>(options.LoggerFactory);
         _scheduler = WorkScheduler.For(options.TimeProvider);
-        Failed = _failed.Token;
+        _notice = new FailureNotice(options, directory.Storage.Locate(""));
         Commands = new ReplicaLog(options.Replica, random.NextInt64(long.MaxValue / 2), options.TimeProvider, IsAlone);
 
         // The replica has no tree before the cluster is founded.
@@ -72,7 +72,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
 
     public CoordinationEnsemble Ensemble { get; }
 
-    public CancellationToken Failed { get; }
+    public CancellationToken Failed => _notice.Failed;
 
     /// <summary>The members, as far as this replica knows them; null without a cluster.</summary>
     public Membership? Members => _roster?.Settled;
@@ -114,7 +114,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         }
         catch
         {
-            replica?._log?.Dispose();
+            replica?.Abandon();
             directory.Dispose();
             throw;
         }
@@ -166,6 +166,13 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         TimeSpan limit = afterClients > LongestStop ? afterClients : LongestStop;
         if (!await TimeLimit.TryRunAsync(_options.TimeProvider, limit, StopAsync).ConfigureAwait(false))
             Log.StoppedLate(_logger, _directory.Storage.Locate(""), limit.TotalSeconds);
+    }
+
+    /// <summary>Ends a replica that could not begin. Otherwise the timers of its ensemble would keep its tree.</summary>
+    private void Abandon()
+    {
+        _log?.Dispose();
+        _ = Ensemble.DisposeAsync().AsTask(); // It has no client to wait for.
     }
 
     private async ValueTask StopAsync()
@@ -375,26 +382,9 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             _peers.StopListening();
         else if (failure is not StorageException { Fault: StorageFault.Foreign })
             _peers.Close();
-        if (isRemoved)
-            Log.Removed(_logger, failure.Message);
-        else
-            Log.Failed(_logger, failure, _directory.Storage.Locate(""));
         Ensemble.Fail(failure);
         _changes?.End(failure, isRemoved); // Here, so that a removal ends when no client is served.
         _standing.Release();
-        _scheduler.PostApart(new ActionWorkItem(TellFailed));
-    }
-
-    // The callbacks on the token are the application's code. They may block, or throw an exception.
-    private void TellFailed()
-    {
-        try
-        {
-            _failed.Cancel();
-        }
-        catch (AggregateException error)
-        {
-            Log.CallbackFailed(_logger, error);
-        }
+        _notice.Give(failure);
     }
 }

@@ -34,6 +34,25 @@ public sealed class ActorThreadTests
     }
 
     [Fact]
+    public void Code_of_the_application_may_wait_for_an_actor_that_it_has_woken()
+    {
+        using var answered = new ManualResetEventSlim();
+        using var done = new ManualResetEventSlim();
+        var core = new TestActor(isBrief: true, _ => answered.Set());
+        var link = new TestActor(isBrief: true, _ =>
+        {
+            using ActorThread.Absence absence = ActorThread.Leave();
+            core.Post(0);
+            if (answered.Wait(Patience, CancellationToken.None))
+                done.Set();
+        });
+
+        link.Post(0);
+
+        Assert.True(done.Wait(Patience, TestContext.Current.CancellationToken));
+    }
+
+    [Fact]
     public void A_peer_that_takes_nothing_holds_up_no_actor()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);

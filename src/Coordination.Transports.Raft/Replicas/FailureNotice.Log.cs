@@ -1,0 +1,40 @@
+using Coordination.Transports.Raft.Storage;
+using Microsoft.Extensions.Logging;
+
+namespace Coordination.Transports.Raft.Replicas;
+
+internal sealed partial class FailureNotice
+{
+    private static partial class Log
+    {
+        /// <summary>A fault of the storage explains itself. Any other failure needs its stack trace.</summary>
+        public static void Failed(ILogger logger, Exception failure, string directory) => Failed(
+            logger, failure is StorageException ? null : failure, directory, AdviceFor(failure), failure.Message);
+
+        private static string AdviceFor(Exception failure) => (failure as StorageException)?.Fault switch
+        {
+            StorageFault.Full => "Make room on the disk, then start it again.",
+            StorageFault.Failed => "Check the disk, then start it again.",
+            StorageFault.TooNew => "Start it with the version of the other replicas.",
+            StorageFault.Foreign => "Correct its options or its directory, then start it again.",
+            StorageFault.Damaged => "Check the disk and the memory before you start it again.",
+            _ => "Start it again.",
+        };
+
+        [LoggerMessage(
+            EventIds.ReplicaFailed,
+            LogLevel.Critical,
+            "The replica in {Directory} has failed. All answered writes are on the disk. {Advice} {Reason}")]
+        private static partial void Failed(
+            ILogger logger, Exception? failure, string directory, string advice, string reason);
+
+        [LoggerMessage(EventIds.Removed, LogLevel.Warning, "{Reason}")]
+        public static partial void Removed(ILogger logger, string reason);
+
+        [LoggerMessage(
+            EventIds.CallbackFailed,
+            LogLevel.Error,
+            "A callback that runs when the replica fails has thrown an exception.")]
+        public static partial void CallbackFailed(ILogger logger, Exception error);
+    }
+}

@@ -7,9 +7,9 @@ using Coordination.Transports.Raft.Peers;
 namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
-/// The members in the text format of ZooKeeper's clients: a line such as <c>server.1=host:7101:7101:participant</c> for
+/// The members in the text format of ZooKeeper's clients: a line such as <c>server.1=host:7101:0:participant</c> for
 /// each, then <c>version=</c> in hexadecimal (<c>QuorumVerifier.toString</c>). ZooKeeper has two ports for each server.
-/// A replica has one port, which is written twice.
+/// A replica has one. The second is written as 0, because ZooKeeper's parser, which Curator uses, refuses equal ones.
 /// </summary>
 internal static class ConfigText
 {
@@ -21,9 +21,8 @@ internal static class ConfigText
         var text = new StringBuilder();
         foreach (Member member in members.Members)
         {
-            string port = member.Address[(member.Address.LastIndexOf(':') + 1)..];
             string role = members.IsVoter(member.Id) ? Participant : Observer;
-            text.Append(CultureInfo.InvariantCulture, $"server.{member.Id}={member.Address}:{port}{role}\n");
+            text.Append(CultureInfo.InvariantCulture, $"server.{member.Id}={member.Address}:0{role}\n");
         }
 
         text.Append(CultureInfo.InvariantCulture, $"version={members.Version:x}");

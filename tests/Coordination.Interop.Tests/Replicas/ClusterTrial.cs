@@ -19,16 +19,23 @@ internal static class ClusterTrial
         ? seed : Random.Shared.Next();
 
     /// <summary>Founds the cluster and tries it. Prints the faults survived, and what led to a failure.</summary>
-    public static async Task RunAsync(ReplicaCluster cluster)
+    public static Task RunAsync(ReplicaCluster cluster) =>
+        RunAsync(cluster, cluster.FoundAsync, static () => Task.CompletedTask);
+
+    /// <summary>Tries a founded cluster that has other clients too, and then lets them judge it.</summary>
+    public static Task RageAsync(ReplicaCluster cluster, Func<Task> judge) =>
+        RunAsync(cluster, static () => Task.CompletedTask, judge);
+
+    private static async Task RunAsync(ReplicaCluster cluster, Func<Task> begin, Func<Task> end)
     {
         int seed = Seed;
         TestLog.Print($"Three replicas under faults: seed {seed}.");
         var havoc = new ClusterHavoc(cluster, seed);
         try
         {
-            await cluster.FoundAsync();
-            TimeSpan end = Pace.Now + Time;
-            for (int round = 0; Pace.Now < end; round++)
+            await begin();
+            TimeSpan until = Pace.Now + Time;
+            for (int round = 0; Pace.Now < until; round++)
             {
                 TimeSpan pause = round % BriskRounds == 0 ? BriskPause : CalmPause;
                 await using ClusterWork work = await ClusterWork.StartAsync(
@@ -37,6 +44,7 @@ internal static class ClusterTrial
                 TestLog.Print($"Round {round + 1}: {await work.EndAsync()}.");
             }
 
+            await end();
             cluster.RequireAllRunning();
         }
         catch

@@ -20,6 +20,9 @@ internal sealed class ReplicaCluster : IAsyncDisposable
 
     public IReplicaNetwork Network { get; }
 
+    /// <summary>Further flags of each server.</summary>
+    public string[] Flags { get; init; } = [];
+
     /// <summary>As clients take it: all of them.</summary>
     public string ConnectString => string.Join(',', Replicas.Select(replica => replica.ConnectString));
 
@@ -32,7 +35,7 @@ internal sealed class ReplicaCluster : IAsyncDisposable
         // All must name the same members when they found the cluster; later each may reach the others by its own ways.
         string founders = Describe(Network.AddressOf);
         foreach (ReplicaProcess replica in Replicas)
-            replica.Start(founders);
+            replica.Start(founders, Flags);
         await WaitUntilServingAsync();
         if (PeersOf(0) == founders)
             return;
@@ -44,7 +47,7 @@ internal sealed class ReplicaCluster : IAsyncDisposable
     }
 
     /// <summary>Starts a replica that has ended.</summary>
-    public void Start(int replica) => Replicas[replica].Start(PeersOf(replica));
+    public void Start(int replica) => Replicas[replica].Start(PeersOf(replica), Flags);
 
     /// <summary>The place of the one that leads; null while there is none.</summary>
     public async Task<int?> FindLeaderAsync()

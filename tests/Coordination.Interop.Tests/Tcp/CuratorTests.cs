@@ -5,10 +5,10 @@ namespace Coordination.Interop.Tests.Tcp;
 /// <summary>Apache Curator's recipes on our server (<c>CuratorWork.java</c>, and the lock of README.md).</summary>
 public sealed class CuratorTests
 {
-    private static readonly string[] Jars =
+    internal static readonly string[] Jars =
         ["/usr/share/java/curator-recipes.jar", "/usr/share/java/curator-x-discovery.jar"];
 
-    private static string? Missing =>
+    internal static string? Missing =>
         ZooKeeperInstallation.Missing ?? (Jars.All(File.Exists)
             ? null
             : "there is no Curator (apt-get install libcurator-recipes-java libcurator-discovery-java).");

@@ -24,7 +24,7 @@ internal sealed record MemberView(int Id, string Address, string ElectionAddress
         return ListOf(server).FirstOrDefault(member => member.Id == self);
     }
 
-    // server.1=host:7101:7101:participant
+    // server.1=host:7101:0:participant. Elections use the first port too.
     private static MemberView? Read(string line)
     {
         if (!line.StartsWith(Prefix, StringComparison.Ordinal)
@@ -34,7 +34,7 @@ internal sealed record MemberView(int Id, string Address, string ElectionAddress
         string[] parts = rest.Split(';')[0].Split(':');
         if (parts.Length < 4)
             return null;
-        string host = string.Join(':', parts[..^3]); // One of IPv6 has colons itself.
-        return new MemberView(number, $"{host}:{parts[^3]}", $"{host}:{parts[^2]}", parts[^1] == "participant");
+        string address = string.Join(':', parts[..^2]); // One of IPv6 has colons itself.
+        return new MemberView(number, address, address, parts[^1] == "participant");
     }
 }

@@ -20,8 +20,8 @@ public sealed class ReconfigurationTests
         string added = await ReconfigAsync(client, joining: "server.4=host4:1:2:participant;2181");
         Assert.Equal([1, 2, 3, 4], world.VotersOf(1));
         Assert.StartsWith(
-            "server.1=host1:1:1:participant\nserver.2=host2:1:1:participant\nserver.3=host3:1:1:participant\n"
-            + "server.4=host4:1:1:participant\nversion=",
+            "server.1=host1:1:0:participant\nserver.2=host2:1:0:participant\nserver.3=host3:1:0:participant\n"
+            + "server.4=host4:1:0:participant\nversion=",
             added);
         long version = Convert.ToInt64(added[(added.LastIndexOf('=') + 1)..], 16);
 

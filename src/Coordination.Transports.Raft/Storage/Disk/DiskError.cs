@@ -3,6 +3,9 @@ namespace Coordination.Transports.Raft.Storage;
 /// <summary>Converts errors of the operating system to a <see cref="StorageException"/>.</summary>
 internal static class DiskError
 {
+    /// <summary>The operation that fails if another replica has the directory.</summary>
+    public const string Locked = "locked";
+
     // The HResult is the errno on Unix, and an HRESULT on Windows.
     private const int WindowsDiskFull = unchecked((int)0x80070070);
     private const int WindowsSharingViolation = unchecked((int)0x80070020);
@@ -33,6 +36,8 @@ internal static class DiskError
     public static StorageException Of(int code, string reason, string path, string done, Exception? inner = null)
     {
         StorageFault fault = FaultOf(code);
+        if (fault == StorageFault.InUse && done != Locked)
+            fault = StorageFault.Failed; // Any program may have the file open.
         string message = fault switch
         {
             StorageFault.InUse => $"{path} is in use by another replica, in this process or another.",
@@ -43,6 +48,10 @@ internal static class DiskError
         bool lacksHandles = code is NoHandleInSystem or NoHandleInProcess && !OperatingSystem.IsWindows();
         return new StorageException(fault, message, inner) { LacksHandles = lacksHandles };
     }
+
+    /// <summary>Whether Windows has refused an operation because another program has the file open.</summary>
+    public static bool IsOpenElsewhere(StorageException error) =>
+        error.InnerException?.HResult == WindowsSharingViolation;
 
     private static StorageFault FaultOf(int code)
     {

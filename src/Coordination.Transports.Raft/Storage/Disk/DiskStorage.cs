@@ -65,7 +65,7 @@ internal sealed class DiskStorage(string root) : IStorage
             {
                 if (held.Count < MostHeld && TryOpen(name) is { } file)
                     held.Add(file);
-                Delete(name);
+                DeleteUnlessOpen(name);
             }
 
             foreach (string directory in names.Select(name => Path.GetDirectoryName(name) ?? "").Distinct())
@@ -97,7 +97,7 @@ internal sealed class DiskStorage(string root) : IStorage
 
     public void SyncDirectory(string name) => Posix.SyncDirectory(Locate(name));
 
-    public IDisposable Lock(string name, string directory) => Do<IDisposable>(name, "locked", path =>
+    public IDisposable Lock(string name, string directory) => Do<IDisposable>(name, DiskError.Locked, path =>
     {
         SafeFileHandle handle = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         try
@@ -118,7 +118,7 @@ internal sealed class DiskStorage(string root) : IStorage
     {
         if (Directory.Exists(path))
             return;
-        string parent = Path.GetDirectoryName(path) ?? path;
+        string parent = Path.GetDirectoryName(path) ?? throw new DirectoryNotFoundException($"{path} does not exist.");
         Make(parent);
 
         // Only the owner has access, because the files contain all data and the passwords of sessions.
@@ -127,6 +127,18 @@ internal sealed class DiskStorage(string root) : IStorage
         else
             Directory.CreateDirectory(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         Posix.SyncDirectory(parent);
+    }
+
+    private void DeleteUnlessOpen(string name)
+    {
+        try
+        {
+            Delete(name);
+        }
+        catch (StorageException error) when (DiskError.IsOpenElsewhere(error))
+        {
+            // A backup program or a scanner reads it. The next snapshot finds the file again.
+        }
     }
 
     private SafeFileHandle? TryOpen(string name)

@@ -4,7 +4,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>
-/// The system calls that durability needs and .NET does not offer on Linux: a sync of files that reports its failure
+/// The system calls that durability needs and .NET does not offer on Unix: a sync of files that reports its failure
 /// (<see cref="RandomAccess.FlushToDisk"/> does not, as of .NET 10), and a sync of directories. Only EINTR is retried.
 /// Any other error is final, because the kernel drops the data that it could not write, and the next call succeeds.
 /// </summary>
@@ -12,6 +12,10 @@ internal static partial class Posix
 {
     private const string CLibrary = "libc";
     private const int Interrupted = 4;              // EINTR
+    private const int Invalid = 22;                 // EINVAL
+    private const int NoSuchControl = 25;           // ENOTTY
+    private const int MacUnsupported = 45;          // ENOTSUP
+    private const int MacFullSync = 51;             // F_FULLFSYNC
     private const int ExclusiveWithoutWaiting = 6;  // LOCK_EX | LOCK_NB
     private const int Unlocked = 8;                 // LOCK_UN
     private const int LinuxCloseOnExec = 0x80000;   // O_CLOEXEC; O_RDONLY is 0.
@@ -28,9 +32,10 @@ internal static partial class Posix
     /// <summary>Returns when the written data of a file and its length are durable.</summary>
     public static void SyncData(SafeFileHandle file, string path)
     {
-        // On other systems .NET makes the right call: FlushFileBuffers on Windows, F_FULLFSYNC on macOS.
         if (OperatingSystem.IsLinux())
             Repeat(file, static handle => FDataSync(handle), path, "synced");
+        else if (OperatingSystem.IsMacOS())
+            Repeat(file, SyncOnMac, path, "synced");
         else
             RandomAccess.FlushToDisk(file);
     }
@@ -52,7 +57,7 @@ internal static partial class Posix
     public static void Lock(SafeFileHandle file, string path)
     {
         if (!OperatingSystem.IsWindows())
-            Repeat(file, static handle => FLock(handle, ExclusiveWithoutWaiting), path, "locked");
+            Repeat(file, static handle => FLock(handle, ExclusiveWithoutWaiting), path, DiskError.Locked);
     }
 
     /// <summary>
@@ -91,6 +96,15 @@ internal static partial class Posix
         }
     }
 
+    // There fsync leaves the data in the cache of the drive. But some file systems have nothing better.
+    private static int SyncOnMac(SafeFileHandle file)
+    {
+        int result = FControl(file, MacFullSync);
+        return result != 0 && Marshal.GetLastPInvokeError() is MacUnsupported or Invalid or NoSuchControl
+            ? FSync(file)
+            : result;
+    }
+
     private static SafeFileHandle OpenDirectory(string path)
     {
         // Without O_DIRECTORY, whose value depends on the processor.
@@ -121,6 +135,9 @@ internal static partial class Posix
 
     [LibraryImport(CLibrary, EntryPoint = "fsync", SetLastError = true)]
     private static partial int FSync(SafeFileHandle file);
+
+    [LibraryImport(CLibrary, EntryPoint = "fcntl", SetLastError = true)]
+    private static partial int FControl(SafeFileHandle file, int command);
 
     [LibraryImport(CLibrary, EntryPoint = "flock", SetLastError = true)]
     private static partial int FLock(SafeFileHandle file, int operation);

@@ -97,6 +97,13 @@ public sealed partial class CoordinationEnsemble
         _cleanup.TellFailure();
     }
 
+    /// <summary>Ends an ensemble that has never served. Otherwise its timers would keep its tree.</summary>
+    internal void Abandon()
+    {
+        _ = _cleanup.DisposeAsync().AsTask();
+        Telemetry.Remove(this);
+    }
+
     /// <summary>Continues with another tree. Only while it is suspended, or if no client has seen more.</summary>
     internal void Install(ZnodeTree tree) => Change(state =>
     {

@@ -37,6 +37,10 @@ internal sealed partial class FailureNotice(RaftReplicaOptions options, string d
         Cancel();
     }));
 
+    /// <summary>Waits until the failure is logged, or the logger has taken too long.</summary>
+    public ValueTask<bool> WaitAsync() => TimeLimit.TryWaitAsync(
+        options.TimeProvider, LongestLogging, ended => Failed.UnsafeRegister(_ => ended.TrySetResult(true), null));
+
     private void OnLate(object? state) => _scheduler.PostApart(new ActionWorkItem(Cancel));
 
     private void Cancel()

@@ -114,7 +114,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         }
         catch
         {
-            replica?.Abandon();
+            replica?._log?.Dispose();
+            replica?.Ensemble.Abandon();
             directory.Dispose();
             throw;
         }
@@ -168,13 +169,6 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             Log.StoppedLate(_logger, _directory.Storage.Locate(""), limit.TotalSeconds);
     }
 
-    /// <summary>Ends a replica that could not begin. Otherwise the timers of its ensemble would keep its tree.</summary>
-    private void Abandon()
-    {
-        _log?.Dispose();
-        _ = Ensemble.DisposeAsync().AsTask(); // It has no client to wait for.
-    }
-
     private async ValueTask StopAsync()
     {
         _changes?.End(new ObjectDisposedException(nameof(RaftReplica)), isRemoved: false);
@@ -191,6 +185,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             await parts.StopAsync().ConfigureAwait(false);
         _log?.Dispose();
         _directory.Dispose();
+        if (_failure is not null)
+            await _notice.WaitAsync().ConfigureAwait(false); // The process may end next.
     }
 
     private void Begin(NewestSnapshot? newest)

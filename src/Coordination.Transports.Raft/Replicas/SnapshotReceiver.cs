@@ -45,7 +45,7 @@ internal sealed partial class SnapshotReceiver(
         }
     }
 
-    protected override void OnStopped() => End();
+    protected override void OnStopped() => EndForGood();
 
     private void TryTake(byte peer, PeerMessage.SnapshotPart part)
     {
@@ -61,7 +61,7 @@ internal sealed partial class SnapshotReceiver(
         }
         catch (StorageException)
         {
-            End(); // The replica fails, perhaps because this file has filled the disk.
+            EndForGood(); // The replica fails, perhaps because this file has filled the disk.
             throw;
         }
     }
@@ -127,7 +127,19 @@ internal sealed partial class SnapshotReceiver(
 
     private void End()
     {
-        _file?.Dispose();
+        using SnapshotFileWriter? file = _file;
         _file = null;
+    }
+
+    private void EndForGood()
+    {
+        try
+        {
+            End();
+        }
+        catch (StorageException)
+        {
+            // The file is closed, and the next start deletes it.
+        }
     }
 }

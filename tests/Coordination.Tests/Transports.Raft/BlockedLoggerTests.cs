@@ -23,8 +23,12 @@ public sealed class BlockedLoggerTests : IDisposable
         var removed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         replicas[2].Failed.Register(removed.SetResult);
 
-        await using (CoordinationClient client = await CoordinationClient.ConnectAsync(replicas[2].Transport))
-            await client.CreateAsync("/a");
+        foreach (RaftReplica replica in replicas)
+        {
+            await using CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport);
+            await client.CreateAsync("/a-", mode: CreateMode.PersistentSequential);
+        }
+
         await replicas[0].RemoveMemberAsync(3, TestContext.Current.CancellationToken);
         await removed.Task.WaitAsync(TestContext.Current.CancellationToken);
 

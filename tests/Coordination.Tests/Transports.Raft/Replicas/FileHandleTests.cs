@@ -75,8 +75,11 @@ public sealed class FileHandleTests
         Assert.Equal(1, Count(worlds, EventIds.SnapshotReceived));
     });
 
-    [Fact]
-    public Task Replicas_that_end_during_a_transfer_close_its_files() => Simulation.RunAsync(1, async simulation =>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public Task Replicas_that_end_during_a_transfer_close_its_files(bool isReadOnly) =>
+        Simulation.RunAsync(1, async simulation =>
     {
         var world = new MemberWorld(simulation);
         await world.StartThreeAsync();
@@ -86,6 +89,8 @@ public sealed class FileHandleTests
         world.Start(3, 1, 2, 3);
         while (!world.DiskOf(3).Files.Keys.Any(name => name.EndsWith(".received.tmp", StringComparison.Ordinal)))
             await world.PassAsync(1);
+        if (isReadOnly)
+            world.DiskOf(3).MakeReadOnly();
 
         await Task.WhenAll(world.Replicas.Values.Select(replica => replica.DisposeAsync().AsTask()));
 

@@ -21,6 +21,7 @@ internal static class FlagFault
         ["--id"] = "the number of this replica, from 1 to 7",
         ["--peers"] = "every replica as ID=HOST:PORT, with commas between",
         ["--peer-secret-file"] = File,
+        ["--accepted-peer-secret-file"] = File,
         ["--peer-tls-cert"] = File,
         ["--peer-tls-key"] = File,
         ["--peer-tls-ca"] = File,
@@ -84,6 +85,10 @@ internal static class FlagFault
         string option = message.Split(' ')[0];
         return (FlagsOfOptions.GetValueOrDefault(option, option) + message[option.Length..])
             .Replace("under its number", "under its --id", StringComparison.Ordinal)
+            .Replace(
+                "AcceptedPeerSecret is set without PeerSecret",
+                "--accepted-peer-secret-file needs --peer-secret-file",
+                StringComparison.Ordinal)
             .Replace("PeerSecret nor PeerTls", "--peer-secret-file nor --peer-tls-cert", StringComparison.Ordinal)
             .ReplaceLineEndings(" ");
     }

@@ -12,6 +12,7 @@ internal static class Help
           --data DIR                         directory that everything is kept in, made if need be    (none)
           --id N, --peers 1=HOST:PORT,…      one of several replicas; needs --data. --peers is the same on each
           --peer-secret-file F               what replicas prove themselves by                        (none)
+          --accepted-peer-secret-file F      a second secret, accepted while the secret is changed    (none)
           --peer-tls-cert PEM, --peer-tls-key PEM, --peer-tls-ca PEM
                                              replicas speak TLS and prove themselves by certificates  (none)
           --reconfig                         a super user may add and remove replicas by ZooKeeper's reconfig;

@@ -28,7 +28,7 @@ internal sealed class ServerFlags
     private static readonly string[] OfReplicas =
     [
         "--id", "--peers", "--peer-secret-file", "--peer-tls-cert", "--peer-tls-key", "--peer-tls-ca",
-        "--backup", "--restore", "--import", "--import-log", "--salvage",
+        "--accepted-peer-secret-file", "--backup", "--restore", "--import", "--import-log", "--salvage",
     ];
 
     private readonly ILogger _logger;
@@ -170,6 +170,8 @@ internal sealed class ServerFlags
         "--peers" => Durable is { } own && TryName(own, value),
         "--peer-secret-file" => Durable is { } own && File.Exists(value)
             && Is(own.PeerSecret = File.ReadAllText(value).Trim()),
+        "--accepted-peer-secret-file" => Durable is { } own && File.Exists(value)
+            && Is(own.AcceptedPeerSecret = File.ReadAllText(value).Trim()),
         "--peer-tls-cert" => CanRead(value) && Is(_peerCertificate = value),
         "--peer-tls-key" => CanRead(value) && Is(_peerKey = value),
         "--peer-tls-ca" => CanRead(value) && Is(_peerAuthorities = value),

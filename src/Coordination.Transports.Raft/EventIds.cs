@@ -21,6 +21,7 @@ internal static class EventIds
     public const int ImportLogsEndEarly = 5015;
     public const int ImportLeftEphemeralsOut = 5016;
     public const int ImportMissesAcls = 5017;
+    public const int CertificateExpires = 5018;
     public const int MembersMissing = 5020;
     public const int NoMember = 5021;
     public const int OtherDirectory = 5022;

@@ -18,13 +18,13 @@ public sealed class PeerTlsOptions
 {
     /// <summary>
     /// Returns this member's certificate with its private key. It is called at every handshake, so a renewed
-    /// certificate takes effect by itself: see <see cref="Tcp.Tls.PemCertificate"/>. The member uses it both as a
-    /// client and as a server.
+    /// certificate takes effect by itself: see <see cref="Tcp.Tls.PemCertificate"/>. It is also called every five
+    /// minutes, to warn before the certificate expires. The member uses it both as a client and as a server.
     /// </summary>
     public required Func<X509Certificate2> Certificate { get; init; }
 
     /// <summary>
-    /// Returns the authorities that issue the members' certificates. It is called at every handshake.
+    /// Returns the authorities that issue the members' certificates. It is called like <see cref="Certificate"/>.
     /// </summary>
     public required Func<X509Certificate2Collection> Authorities { get; init; }
 

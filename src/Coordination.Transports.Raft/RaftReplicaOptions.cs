@@ -79,6 +79,8 @@ public sealed class RaftReplicaOptions : EnsembleOptions
         // The binder of configurations silently skips what it cannot read. Each member would then be an ensemble.
         if (Peers.Count == 0 && (!string.IsNullOrEmpty(PeerSecret) || PeerTls is not null || FindAddress is not null))
             faults.AddError("Peers is empty, although PeerSecret, PeerTls or FindAddress is set for a cluster.");
+        if (!string.IsNullOrEmpty(AcceptedPeerSecret) && string.IsNullOrEmpty(PeerSecret))
+            faults.AddError("AcceptedPeerSecret is set without PeerSecret.");
         int voters = Peers.Count(peer => !peer.IsObserver);
         if (Peers.DistinctBy(peer => peer.Id).Count() != Peers.Count || voters > MemberChange.MostVoters)
             faults.AddError($"Peers names a number twice, or more than {MemberChange.MostVoters} members that vote.");
@@ -145,6 +147,13 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// cluster, and encrypts nothing. Default: null, none.
     /// </summary>
     public string? PeerSecret { get; set; }
+
+    /// <summary>
+    /// A second secret that this member accepts from the others, so that <see cref="PeerSecret"/> can be changed while
+    /// the cluster runs. Restart the members one by one in three rounds: with the new secret here, with the two
+    /// exchanged, and without the old one. Default: null, none.
+    /// </summary>
+    public string? AcceptedPeerSecret { get; set; }
 
     /// <summary>
     /// Encrypts the connections between members by TLS, and authenticates members by certificates. Set it on all

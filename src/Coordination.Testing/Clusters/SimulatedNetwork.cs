@@ -60,6 +60,9 @@ internal sealed class SimulatedNetwork(Simulation simulation)
             station.Break(to);
     }
 
+    /// <summary>Lets the present connection lose all messages unnoticed, as a broken proxy does.</summary>
+    public void Swallow(byte from, byte to) => _stations.Find(station => station.Id == from)?.Swallow(to);
+
     /// <summary>Heals all links of one replica.</summary>
     public void Heal(byte id) => _cuts.RemoveWhere(cut => cut.From == id || cut.To == id);
 
@@ -146,6 +149,21 @@ internal sealed class SimulatedNetwork(Simulation simulation)
             if (!_links.TryGetValue(to, out Link? link))
                 _links.Add(to, link = new Link(network, this, to));
             link.Send(Copy(message), network.Now, network.Latency(network._random));
+        }
+
+        public void Renew(byte peer)
+        {
+            foreach ((Station to, Link link) in _links.Where(link => link.Key.Id == peer).ToArray())
+            {
+                link.IsBroken = true;
+                _links.Remove(to);
+            }
+        }
+
+        public void Swallow(byte peer)
+        {
+            foreach ((_, Link link) in _links.Where(link => link.Key.Id == peer))
+                link.IsBroken = true;
         }
 
         public void Break(byte peer)

@@ -28,6 +28,12 @@ internal interface IPeers : IAsyncDisposable
     /// </summary>
     void Send(byte peer, PeerMessage message);
 
+    /// <summary>Replaces the connection to a replica before the next message, as it may be lost unnoticed.</summary>
+    void Renew(byte peer)
+    {
+        // Only a real network has connections that look sound and deliver nothing.
+    }
+
     /// <summary>Answers a replica that is not a member. A member may have the same number.</summary>
     void Answer(ReplicaIdentity stranger, PeerMessage message);
 

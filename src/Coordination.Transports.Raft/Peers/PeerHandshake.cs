@@ -9,7 +9,8 @@ namespace Coordination.Transports.Raft.Peers;
 /// <c>"COORPEER" | version u16 = 1 | tick ms u16 | from u8 | to u8 | own port u16 | incarnation 16 | cluster 16 |
 /// nonce 32</c>. The other one answers with its own hello and a proof. Then the dialling replica sends its proof. A
 /// proof is the HMAC-SHA256 of the sender's hello and then the other one, under the shared secret. Each hello has a new
-/// nonce, so no proof can be used again. Without a secret the key is empty.
+/// nonce, so no proof can be used again. Without a secret the key is empty. While the secret is being changed, a
+/// replica also accepts proofs under a second one.
 /// </summary>
 internal static class PeerHandshake
 {
@@ -31,7 +32,8 @@ internal static class PeerHandshake
     /// <exception cref="IOException">
     /// The other side is not the expected replica, has another tick, or does not know the secret.
     /// </exception>
-    public static PeerHello Dial(Stream stream, PeerHello self, byte to, ReadOnlySpan<byte> secret)
+    public static PeerHello Dial(
+        Stream stream, PeerHello self, byte to, ReadOnlySpan<byte> secret, ReadOnlySpan<byte> accepted = default)
     {
         Span<byte> own = stackalloc byte[HelloBytes];
         Write(own, self, to);
@@ -43,7 +45,7 @@ internal static class PeerHandshake
         Check(other);
         if (other[FromAt] != to || other[ToAt] != self.Replica.ReplicaId)
             throw new IOException($"replica {other[FromAt]} answers there instead of replica {to}");
-        Require(answer[HelloBytes..], Prove(secret, other, own));
+        Require(answer[HelloBytes..], secret, accepted, other, own);
         stream.Write(Prove(secret, own, other));
         PeerHello hello = Read(other);
         RequireAlike(self, hello);
@@ -55,7 +57,8 @@ internal static class PeerHandshake
     /// The other side is not a replica, wants another replica, belongs to another cluster, has another tick, or does
     /// not know the secret.
     /// </exception>
-    public static PeerHello Accept(Stream stream, PeerHello self, ReadOnlySpan<byte> secret)
+    public static PeerHello Accept(
+        Stream stream, PeerHello self, ReadOnlySpan<byte> secret, ReadOnlySpan<byte> accepted = default)
     {
         Span<byte> other = stackalloc byte[HelloBytes];
         stream.ReceiveAll(other);
@@ -72,7 +75,7 @@ internal static class PeerHandshake
         stream.Write([.. own, .. Prove(secret, own, other)]);
         Span<byte> proof = stackalloc byte[ProofBytes];
         stream.ReceiveAll(proof);
-        Require(proof, Prove(secret, other, own));
+        Require(proof, secret, accepted, other, own);
         PeerHello hello = Read(other);
         RequireAlike(self, hello);
         return hello;
@@ -128,9 +131,12 @@ internal static class PeerHandshake
     private static byte[] Prove(ReadOnlySpan<byte> secret, ReadOnlySpan<byte> own, ReadOnlySpan<byte> other) =>
         HMACSHA256.HashData(secret, (byte[])[.. own, .. other]);
 
-    private static void Require(ReadOnlySpan<byte> shown, ReadOnlySpan<byte> proof)
+    private static void Require(
+        ReadOnlySpan<byte> shown, ReadOnlySpan<byte> secret, ReadOnlySpan<byte> accepted, ReadOnlySpan<byte> other,
+        ReadOnlySpan<byte> own)
     {
-        if (!CryptographicOperations.FixedTimeEquals(shown, proof))
+        if (!CryptographicOperations.FixedTimeEquals(shown, Prove(secret, other, own))
+            && (accepted.IsEmpty || !CryptographicOperations.FixedTimeEquals(shown, Prove(accepted, other, own))))
             throw new IOException("it does not know the secret of this cluster");
     }
 }

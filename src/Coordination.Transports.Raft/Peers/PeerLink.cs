@@ -23,12 +23,6 @@ internal sealed class PeerLink(
     private const long MostWaitingBytes = 64 << 20;
     private const int PieceBytes = 256 << 10;
 
-    // The option TCP_USER_TIMEOUT of Linux (RFC 5482). It closes a connection if sent data is not acknowledged in time.
-    // TCP alone repeats the data less and less often. After an outage of one minute it may need another minute to
-    // notice that the network works again.
-    private const int LinuxTcp = 6;
-    private const int LinuxUserTimeout = 18;
-
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Idle = TimeSpan.FromMilliseconds(10);
 
@@ -46,6 +40,7 @@ internal sealed class PeerLink(
     private string? _found;
     private long _usedAt;
     private bool _hasDialledBeforeJoining;
+    private bool _isDoubted;
 
     /// <summary>How the other replica has dialled. That address is tried as well.</summary>
     public Sighting? Seen
@@ -71,6 +66,9 @@ internal sealed class PeerLink(
         links.Receiver.OnUnreachable(peer);
     }
 
+    /// <summary>Lets the next message use a new connection.</summary>
+    public void Renew() => Volatile.Write(ref _isDoubted, true);
+
     /// <summary>Closes the socket, which ends any blocking call.</summary>
     public void Abort() => _socket?.Dispose();
 
@@ -83,7 +81,7 @@ internal sealed class PeerLink(
         long bytes = messages.Sum(static message => (long)PeerCodec.MostBytesOf(message));
         try
         {
-            if (HasEnded() || HasJoinedSince())
+            if (Interlocked.Exchange(ref _isDoubted, false) || HasEnded() || HasJoinedSince())
                 HangUp();
             if (_stream is not null || TryDial())
                 Send(messages);
@@ -128,7 +126,7 @@ internal sealed class PeerLink(
         if (IsOver)
             return false;
         socket.NoDelay = true;
-        Connect(socket, endPoint, links.Patience);
+        PeerDialling.Connect(socket, endPoint, links.Patience);
         socket.SendTimeout = socket.ReceiveTimeout = (int)links.Patience.TotalMilliseconds;
         PeerHello self = links.Self();
         _hasDialledBeforeJoining = !self.Replica.HasJoined;
@@ -169,31 +167,6 @@ internal sealed class PeerLink(
             Complain("the address from FindAddress", error.Message.TrimEnd('.'));
             return null;
         }
-    }
-
-    // Synchronous, because an asynchronous call completes on the thread pool, and the application may use all its
-    // threads.
-    private static void Connect(Socket socket, IPEndPoint address, TimeSpan patience)
-    {
-        socket.Blocking = false;
-        try
-        {
-            socket.Connect(address);
-        }
-        catch (SocketException pending)
-            when (pending.SocketErrorCode is SocketError.WouldBlock or SocketError.InProgress)
-        {
-            if (!socket.Poll(patience, SelectMode.SelectWrite))
-                throw new SocketException((int)SocketError.TimedOut);
-            int error = (int)(socket.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.Error) ?? 0);
-            if (error != 0)
-                throw new SocketException(error);
-        }
-
-        socket.Blocking = true;
-        byte[] milliseconds = BitConverter.GetBytes((int)patience.TotalMilliseconds);
-        if (OperatingSystem.IsLinux())
-            socket.SetRawSocketOption(LinuxTcp, LinuxUserTimeout, milliseconds);
     }
 
     private void Send(List<PeerMessage> messages)

@@ -73,6 +73,10 @@ internal sealed class PeerListener : IDisposable
                 else
                     accepted.Dispose();
             }
+            catch (ArgumentException) when (OperatingSystem.IsMacOS())
+            {
+                // A connection that was reset meanwhile has no address (dotnet/runtime#121848).
+            }
             catch (Exception error) when (error is SocketException or ObjectDisposedException)
             {
                 if (_isOver)
@@ -104,6 +108,7 @@ internal sealed class PeerListener : IDisposable
             from = (socket.RemoteEndPoint as IPEndPoint)?.Address;
             socket.NoDelay = true;
             socket.ReceiveTimeout = socket.SendTimeout = (int)_links.Patience.TotalMilliseconds;
+            RequireWord(socket);
             stream = _links.Security.Accept(socket, _links.Self(), out PeerHello hello);
             socket.ReceiveTimeout = 0;
             Admit(socket, hello, PeerSecurity.CertificateOf(stream));
@@ -125,7 +130,8 @@ internal sealed class PeerListener : IDisposable
             watch?.Dispose();
             stream?.Dispose();
             // A replica may close the connection, but not say what nobody can read.
-            bool isClosed = error is SocketException or ObjectDisposedException or EndOfStreamException;
+            bool isClosed = error is SocketException or ObjectDisposedException or EndOfStreamException
+                or IOException { InnerException: SocketException or ObjectDisposedException };
             // Health checks connect and leave, and so does a replica that stops just then.
             LogLevel level = error is EndOfStreamException ? LogLevel.Debug : LogLevel.Warning;
             string reason = _links.Describe(error);
@@ -133,6 +139,16 @@ internal sealed class PeerListener : IDisposable
                 PeerLog.Refused(_links.Logger, level, _self, dialler, reason);
             End(socket, peer);
         }
+    }
+
+    /// <exception cref="EndOfStreamException">The other side has left before its first byte.</exception>
+    private static void RequireWord(Socket socket)
+    {
+        if (socket.Receive(stackalloc byte[1], SocketFlags.Peek, out SocketError error) > 0)
+            return;
+        throw error is SocketError.Success or SocketError.ConnectionReset or SocketError.ConnectionAborted
+            ? new EndOfStreamException("the connection was closed")
+            : new SocketException((int)error);
     }
 
     /// <summary>Makes a connection the one that counts for its replica.</summary>

@@ -31,6 +31,12 @@ internal static partial class PeerLog
     public static partial void Unauthenticated(ILogger logger, LogLevel level, byte self, string address);
 
     [LoggerMessage(
+        EventIds.CertificateExpires,
+        LogLevel.Warning,
+        "Replica {Self} may be unable to connect to the other members again: {Fault}.")]
+    public static partial void Expires(ILogger logger, byte self, string fault);
+
+    [LoggerMessage(
         EventIds.ListensEverywhere,
         LogLevel.Information,
         "Replica {Self} listens on all addresses, because {Address} means {Resolved}, which this machine does not "

@@ -14,6 +14,9 @@ namespace Coordination.Transports.Raft.Peers;
 /// <param name="tls">The TLS options; null for no TLS.</param>
 internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
 {
+    /// <summary>See <see cref="RaftReplicaOptions.AcceptedPeerSecret"/>; empty for none.</summary>
+    public byte[] Accepted { get; init; } = [];
+
     /// <summary>Whether there is neither a secret nor TLS. Any program can then act as a replica.</summary>
     public bool IsNone => secret.Length == 0 && tls is null;
 
@@ -39,7 +42,7 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
         try
         {
             // A stranger with a cluster may have replaced the member, unknown to this replica.
-            ReplicaIdentity other = PeerHandshake.Dial(stream, self, peer, secret).Replica;
+            ReplicaIdentity other = PeerHandshake.Dial(stream, self, peer, secret, Accepted).Replica;
             if (!other.HasJoined && isStranger?.Invoke(other) == true)
                 throw new IOException($"a new replica {peer} answers there, not the member with its directory");
             return stream;
@@ -61,7 +64,7 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
             stream = Secure(stream, secured => secured.AuthenticateAsServer(OptionsFor(tls)));
         try
         {
-            peer = PeerHandshake.Accept(stream, self, secret);
+            peer = PeerHandshake.Accept(stream, self, secret, Accepted);
             return stream;
         }
         catch (EndOfStreamException closed) when (tls is not null)
@@ -77,8 +80,9 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
     // rejects it, it only closes the connection.
     private IOException Refused(EndOfStreamException closed)
     {
-        string reason = tls is null ? "because it uses TLS" : "because of the certificate";
-        return new IOException($"the other replica closed the connection, perhaps {reason}; see its log", closed);
+        string doubt = tls is null ? "it uses TLS" : "it refuses the certificate or the secret";
+        return new IOException(
+            $"the other side closed the connection; perhaps it is a proxy or another replica, or {doubt}", closed);
     }
 
     private static SslClientAuthenticationOptions OptionsFor(PeerTlsOptions tls, string address, byte[]? seenWith)

@@ -28,6 +28,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     private PeerLinks? _links;
     private long _version;
     private PeerListener? _listener;
+    private CertificateExpiry? _expiry;
     private bool _isClosed;
 
     /// <summary>See <see cref="PeerLinks.Patience"/>; null for its default.</summary>
@@ -61,7 +62,10 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
 
     private void AtOwnAddress(Action<PeerSecurity, string> bind)
     {
-        var security = new PeerSecurity(Encoding.UTF8.GetBytes(options.PeerSecret ?? ""), options.PeerTls);
+        var security = new PeerSecurity(Encoding.UTF8.GetBytes(options.PeerSecret ?? ""), options.PeerTls)
+        {
+            Accepted = Encoding.UTF8.GetBytes(options.AcceptedPeerSecret ?? ""),
+        };
         string address = options.Peers.First(peer => peer.Id == _self).Address;
         try
         {
@@ -69,7 +73,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         }
         catch (SocketException error)
         {
-            throw new SocketException(error.ErrorCode, $"Peers has {_self}={address}: {error.Message}");
+            throw new SocketException((int)error.SocketErrorCode, $"Peers has {_self}={address}: {error.Message}");
         }
     }
 
@@ -99,6 +103,8 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         }
 
         _listener.Start();
+        if (options.PeerTls is { } tls)
+            _expiry = new CertificateExpiry(_self, tls, options.TimeProvider, logger);
     }
 
     /// <summary>
@@ -153,6 +159,8 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
             route.Link.Send(message);
     }
 
+    public void Renew(byte peer) => _routes.GetValueOrDefault(peer)?.Link.Renew();
+
     public void Answer(ReplicaIdentity stranger, PeerMessage message)
     {
         PeerLink? link = null;
@@ -185,6 +193,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     private PeerLink[] StopAll()
     {
         StopListening();
+        _expiry?.Dispose();
         PeerLink[] all;
         lock (_gate)
         {

@@ -33,7 +33,7 @@ internal sealed class Exchanges(
     // The longest lag in applying entries, as a multiple of the patience.
     private const int LongestLag = 10;
 
-    // Followers do not answer each other. Their pings only keep the links connected, so that an election need not wait
+    // Followers do not answer each other. Their pings only keep the links connected, so that a new leader need not wait
     // for a handshake, or for the time-out of an old address.
     private const int TicksBetweenFollowers = 20;
 
@@ -50,6 +50,7 @@ internal sealed class Exchanges(
     private readonly Queue<(long At, long Seen)> _history = new();
 
     private readonly List<(AttachSessionRequest Attach, Zxid Zxid)> _moved = [];
+    private readonly SilentLinks _links = new();
     private int _ticks;
     private long _seen;
     private long _leastApplied;
@@ -70,6 +71,7 @@ internal sealed class Exchanges(
         while (now - _history.Peek().At > LongestLag * _patience)
             _leastApplied = Math.Max(_leastApplied, _history.Dequeue().Seen);
         Settle();
+        _links.Tick(core, self, peers);
         if (core.Leader == 0 && core.Members.IsVoter(self))
             return;
         var ping = new PeerMessage.Ping(core.Term, now, level, Serves: !ensemble.IsSuspended);
@@ -77,10 +79,11 @@ internal sealed class Exchanges(
         if (!follows)
             Prove(core, core.Commit); // This replica may be a quorum by itself.
         _ticks = (_ticks + 1) % TicksBetweenFollowers;
-        bool asksVoters = _ticks == 0 && core.Members.IsVoter(self);
+        bool votes = core.Members.IsVoter(self);
         foreach (Member member in core.Members.Members)
         {
-            bool isAsked = !follows || member.Id == core.Leader || (asksVoters && core.Members.IsVoter(member.Id));
+            bool isKeptUp = _ticks == 0 && (votes || core.Members.IsVoter(member.Id));
+            bool isAsked = !follows || member.Id == core.Leader || isKeptUp;
             if (isAsked && member.Id != self)
                 peers.Send(member.Id, ping);
         }
@@ -105,6 +108,7 @@ internal sealed class Exchanges(
 
     public void OnAnswer(RaftCore core, byte peer, PeerMessage.Pong pong)
     {
+        _links.OnAnswer(peer);
         _answered[peer] = Math.Max(_answered[peer], pong.SentAt);
         Prove(core, core.Leader == self ? core.Commit : pong.Commit);
     }

@@ -19,6 +19,10 @@ internal sealed partial class ReplicaWatch(
     /// <summary>The time between two looks at a replica without a cluster, which has no ticks.</summary>
     public static readonly TimeSpan IntervalAlone = TimeSpan.FromSeconds(1);
 
+    // A replica that hears its leader and cannot reach it loses and finds it many times a second.
+    private const int MostLosses = 3;
+
+    private static readonly TimeSpan Steady = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan SlowDisk = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan LongSuspension = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Repetition = TimeSpan.FromMinutes(1);
@@ -27,16 +31,31 @@ internal sealed partial class ReplicaWatch(
     private TimeSpan _suspended;
     private long _awaitedAfter = -1; // The stable index at the last look; -1 if no entry waited for the disk.
     private (long Term, byte Leader) _told;
+    private (long Term, byte Leader) _found; // The last leader that it has known.
+    private long _foundAt;
+    private long _losses; // How often in a row it has lost that one soon.
+    private long _looked; // The time of all looks, in ticks of TimeSpan.
 
-    /// <summary>Logs a change of the leader. Call it on the applier's thread.</summary>
+    /// <summary>Logs a change of the leader, unless it repeats itself. Call it on the applier's thread.</summary>
     public void OnLed(ApplierMessage.Led led)
     {
         if (led.Leader == _told.Leader && (led.Leader == 0 || led.Term == _told.Term))
             return;
+        long now = Volatile.Read(ref _looked);
         if (led.Leader == 0)
-            Log.LeaderLost(logger, self, _told.Leader, _told.Term);
+        {
+            _losses = now - _foundAt < Steady.Ticks ? _losses + 1 : 1;
+            if (_losses <= MostLosses)
+                Log.LeaderLost(logger, self, _told.Leader, _told.Term);
+        }
         else
-            Log.Led(logger, self, led.Leader, led.Term);
+        {
+            _losses = _found == (led.Term, led.Leader) ? _losses : 0;
+            (_found, _foundAt) = ((led.Term, led.Leader), now);
+            if (_losses <= MostLosses)
+                Log.Led(logger, self, led.Leader, led.Term);
+        }
+
         _told = (led.Term, led.Leader);
     }
 
@@ -44,6 +63,7 @@ internal sealed partial class ReplicaWatch(
     /// <param name="interval">The time between two looks.</param>
     public void Look(TimeSpan interval)
     {
+        Interlocked.Add(ref _looked, interval.Ticks);
         long stable = core.Stable;
         if (IsDue(ref _unsynced, stable == _awaitedAfter, interval, SlowDisk))
             Log.DiskHangs(logger, self, (long)_unsynced.TotalSeconds, stable + 1);

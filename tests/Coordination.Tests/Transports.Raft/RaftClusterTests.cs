@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Coordination.Tests.Ensemble.Internal;
 using Coordination.Tests.Transports.Tcp.Tls;
@@ -16,6 +17,7 @@ public sealed class RaftClusterTests : IDisposable
     private readonly string _directory = Directory.CreateTempSubdirectory("coordination-cluster-").FullName;
     private readonly RaftPeer[] _members = LoopbackMembers.Make(3);
     private PeerTlsOptions? _tls;
+    private (string Own, string? Accepted) _secrets = ("secret", null);
     private ILoggerFactory _log = NullLoggerFactory.Instance;
 
     private delegate Task<IReadOnlyList<RaftPeer>> Registry(CancellationToken cancellationToken);
@@ -49,6 +51,39 @@ public sealed class RaftClusterTests : IDisposable
 
         foreach (RaftReplica replica in replicas)
             await replica.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task The_secret_is_changed_while_the_cluster_runs()
+    {
+        RaftReplica[] replicas = [.. _members.Select(Start)];
+
+        foreach ((string, string?) secrets in new[] { ("secret", "new"), ("new", "secret"), ("new", (string?)null) })
+        {
+            _secrets = secrets;
+            for (int i = 0; i < replicas.Length; i++)
+            {
+                await replicas[i].DisposeAsync();
+                replicas[i] = Start(_members[i]);
+                await using CoordinationClient client = await CoordinationClient.ConnectAsync(replicas[i].Transport);
+                await client.CreateAsync("/a-", mode: CreateMode.PersistentSequential);
+            }
+        }
+
+        Assert.Equal(4 + 9, replicas[^1].Ensemble.ZnodeCount);
+        foreach (RaftReplica replica in replicas)
+            await replica.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task An_address_in_use_has_its_own_code()
+    {
+        await using RaftReplica first = Start(_members[0]);
+        RaftPeer second = _members[0] with { Id = 2 };
+
+        var refused = Assert.Throws<SocketException>(() => Start(second, [second], find: null));
+
+        Assert.Equal(SocketError.AddressAlreadyInUse, refused.SocketErrorCode);
     }
 
     [Fact]
@@ -124,7 +159,8 @@ public sealed class RaftClusterTests : IDisposable
         Replica = member.Id,
         Peers = peers,
         FindPeers = find is null ? null : find.Invoke,
-        PeerSecret = _tls is null ? "secret" : null,
+        PeerSecret = _tls is null ? _secrets.Own : null,
+        AcceptedPeerSecret = _secrets.Accepted,
         PeerTls = _tls,
         LoggerFactory = _log,
     });

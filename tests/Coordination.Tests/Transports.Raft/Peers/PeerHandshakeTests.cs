@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
+using System.Text;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Storage;
 
@@ -26,6 +27,21 @@ public sealed class PeerHandshakeTests
 
         Assert.Contains("secret", dialler, StringComparison.Ordinal);
         Assert.NotNull(listener);
+    }
+
+    [Theory]
+    [InlineData("old", "new", "old", "", true)]
+    [InlineData("new", "old", "old", "new", true)]
+    [InlineData("new", "", "new", "old", true)]
+    [InlineData("new", "old", "old", "", false)]
+    [InlineData("old", "", "", "old", false)]
+    public async Task While_the_secret_changes_each_must_accept_that_of_the_other(
+        string first, string firstAccepts, string second, string secondAccepts, bool isAccepted)
+    {
+        byte[][] all = [.. new[] { first, firstAccepts, second, secondAccepts }.Select(Encoding.UTF8.GetBytes)];
+
+        Assert.Equal(isAccepted, await ShakeAsync(2, all[0], all[2], accepted: (all[1], all[3])) == (null, null));
+        Assert.Equal(isAccepted, await ShakeAsync(2, all[2], all[0], accepted: (all[3], all[1])) == (null, null));
     }
 
     [Fact]
@@ -80,17 +96,18 @@ public sealed class PeerHandshakeTests
 
     /// <summary>Replica 1 dials replica 2; returns what each side complains of.</summary>
     private static async Task<(string? Dialler, string? Listener)> ShakeAsync(
-        byte to, byte[] own, byte[] other, Guid? otherCluster = null)
+        byte to, byte[] own, byte[] other, Guid? otherCluster = null, (byte[]? Own, byte[]? Other) accepted = default)
     {
         using var listening = new TcpListener(IPAddress.Loopback, 0);
         listening.Start();
         using var dialling = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await dialling.ConnectAsync(listening.LocalEndpoint);
-        using Socket accepted = await listening.AcceptSocketAsync();
+        using Socket dialled = await listening.AcceptSocketAsync();
         Task<string?> dialler = ComplaintAsync(
-            dialling, stream => PeerHandshake.Dial(stream, HelloOf(1, OneCluster), to, own));
+            dialling, stream => PeerHandshake.Dial(stream, HelloOf(1, OneCluster), to, own, accepted.Own));
         PeerHello accepting = HelloOf(2, otherCluster ?? OneCluster);
-        Task<string?> listener = ComplaintAsync(accepted, stream => PeerHandshake.Accept(stream, accepting, other));
+        Task<string?> listener = ComplaintAsync(
+            dialled, stream => PeerHandshake.Accept(stream, accepting, other, accepted.Other));
         return (await dialler, await listener);
     }
 

@@ -1,6 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
 using Coordination.Tests.Ensemble;
+using Coordination.Tests.Transports.Tcp.Tls;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Storage;
@@ -13,8 +15,8 @@ public sealed class StrangerTests : IAsyncDisposable
 {
     private readonly TaskCompletionSource _refused = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly RecordingLogger _log;
-    private readonly TcpPeers _peers;
     private readonly IPEndPoint _port = new(IPAddress.Loopback, FreePorts.Draw(1)[0]);
+    private TcpPeers? _peers;
 
     public StrangerTests()
     {
@@ -26,11 +28,9 @@ public sealed class StrangerTests : IAsyncDisposable
                     _refused.TrySetResult();
             },
         };
-        _peers = new TcpPeers(new RaftReplicaOptions { Peers = [new RaftPeer(1, $"{_port}")] }, _log);
-        _peers.Start(new Nobody(), static () => default);
     }
 
-    public ValueTask DisposeAsync() => _peers.DisposeAsync();
+    public ValueTask DisposeAsync() => _peers?.DisposeAsync() ?? default;
 
     [Fact]
     public Task One_that_is_no_replica_is_refused_and_named() =>
@@ -40,15 +40,29 @@ public sealed class StrangerTests : IAsyncDisposable
     public Task One_of_a_later_version_is_refused_and_named() =>
         CheckRefusedAsync("COORPEER\u0063\0"u8, "it uses protocol version 99, but this replica ");
 
-    [Fact]
-    public async Task One_that_leaves_without_a_word_as_a_health_check_is_no_warning()
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public async Task One_that_leaves_without_a_word_as_a_health_check_is_no_warning(bool hasTls, bool resets)
     {
-        using (var check = new TcpClient())
+        using var authority = new TestAuthority();
+        using X509Certificate2 own = authority.Issue("CN=Member", IPAddress.Loopback);
+        var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => authority.Authorities };
+        Start(hasTls ? tls : null);
+
+        using (var check = new Socket(SocketType.Stream, ProtocolType.Tcp) { LingerState = new(resets, 0) })
             await check.ConnectAsync(_port);
 
         await _refused.Task.WaitAsync(TestContext.Current.CancellationToken);
 
         Assert.DoesNotContain(_log.Lines, static line => line.Level >= LogLevel.Warning);
+    }
+
+    private void Start(PeerTlsOptions? tls)
+    {
+        _peers = new TcpPeers(new RaftReplicaOptions { Peers = [new RaftPeer(1, $"{_port}")], PeerTls = tls }, _log);
+        _peers.Start(new Nobody(), static () => default);
     }
 
     private Task CheckRefusedAsync(ReadOnlySpan<byte> begin, string reason)
@@ -60,6 +74,7 @@ public sealed class StrangerTests : IAsyncDisposable
 
     private async Task CheckRefusedAsync(byte[] hello, string reason)
     {
+        Start(tls: null);
         using var stranger = new TcpClient(AddressFamily.InterNetwork);
         await stranger.ConnectAsync(_port);
         EndPoint? own = stranger.Client.LocalEndPoint;

@@ -33,6 +33,22 @@ public sealed class TcpPeersTests
         }
     }
 
+    [Fact]
+    public async Task A_connection_is_renewed_for_the_next_message()
+    {
+        var (heard, log) = (new RecordingReceiver(), new RecordingLogger());
+        await using TcpPeers first = Start(1, new RecordingReceiver(), log: log);
+        await using TcpPeers second = Start(2, heard);
+        first.Send(2, new PeerMessage.Ping(1, 0, 1, true));
+        await heard.NextMessageAsync();
+
+        first.Renew(2);
+        first.Send(2, new PeerMessage.Ping(2, 0, 1, true));
+
+        await heard.NextMessageAsync();
+        Assert.Equal(2, log.Lines.Count(line => line.Id == EventIds.PeerConnected));
+    }
+
     /// <summary>The clock stands still, so a pause would drop it.</summary>
     [Fact]
     public async Task The_message_after_the_break_of_a_busy_connection_arrives()

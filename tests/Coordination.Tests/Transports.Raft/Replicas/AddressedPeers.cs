@@ -35,6 +35,8 @@ internal sealed class AddressedPeers(IPeers inner) : IPeers, IPeerReceiver
             inner.Send(peer, message);
     }
 
+    public void Renew(byte peer) => inner.Renew(peer);
+
     public void Answer(ReplicaIdentity stranger, PeerMessage message) => inner.Answer(stranger, message);
 
     public void OnMessage(ReplicaIdentity from, PeerMessage message)

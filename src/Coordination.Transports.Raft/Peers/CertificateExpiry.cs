@@ -1,0 +1,71 @@
+using System.Security.Cryptography.X509Certificates;
+using Coordination.Work;
+using Microsoft.Extensions.Logging;
+
+namespace Coordination.Transports.Raft.Peers;
+
+/// <summary>
+/// Warns when a replica's certificate or its authorities have less than a tenth of their time left. Only handshakes
+/// check certificates, and a sound cluster makes none for months. It would fail at its next lost connection.
+/// </summary>
+internal sealed class CertificateExpiry : IDisposable
+{
+    private const int Tenths = 10;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan Repetition = TimeSpan.FromDays(1);
+
+    private readonly byte _self;
+    private readonly PeerTlsOptions _tls;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly ITimer _timer;
+    private int _isLooking;
+    private long? _warnedAt;
+
+    public CertificateExpiry(byte self, PeerTlsOptions tls, TimeProvider time, ILogger logger)
+    {
+        (_self, _tls, _time, _logger) = (self, tls, time, logger);
+        _timer = time.CreateOwnTimer(OnTime, null, Interval, Interval);
+    }
+
+    public void Dispose() => _timer.Dispose();
+
+    private void OnTime(object? state)
+    {
+        if (Interlocked.Exchange(ref _isLooking, 1) == 0)
+            WorkScheduler.For(_time).PostApart(new ActionWorkItem(Look));
+    }
+
+    // The application's code returns the certificates. It may block, or throw any exception.
+    private void Look()
+    {
+        string? fault;
+        try
+        {
+            fault = FindFault(_tls.Certificate(), "its certificate")
+                ?? FindFault(_tls.Authorities().MaxBy(authority => authority.NotAfter), "its newest authority");
+        }
+        catch (Exception error)
+        {
+            fault = $"its certificate or its authorities cannot be read: {error.Message.TrimEnd('.')}";
+        }
+
+        if (fault is not null && (_warnedAt is not { } last || _time.GetElapsedTime(last) >= Repetition))
+        {
+            _warnedAt = _time.GetTimestamp();
+            PeerLog.Expires(_logger, _self, fault);
+        }
+
+        Volatile.Write(ref _isLooking, 0);
+    }
+
+    private string? FindFault(X509Certificate2? certificate, string name)
+    {
+        if (certificate is null)
+            return $"{name} is missing";
+        DateTime end = certificate.NotAfter.ToUniversalTime();
+        TimeSpan life = end - certificate.NotBefore.ToUniversalTime();
+        return end - _time.GetUtcNow().UtcDateTime < life / Tenths ? $"{name} is valid only until {end:u}" : null;
+    }
+}

@@ -1,0 +1,40 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Coordination.Testing;
+using Coordination.Tests.Ensemble;
+using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Peers;
+using Coordination.Work;
+
+namespace Coordination.Tests.Transports.Raft.Peers;
+
+public sealed class CertificateExpiryTests
+{
+    [Theory]
+    [InlineData(5, 100, "its certificate is valid only until")]
+    [InlineData(100, 5, "its newest authority is valid only until")]
+    public Task One_warning_comes_in_the_last_tenth_of_the_time(int ownHours, int authorityHours, string fault) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        TimeProvider time = simulation.TimeProvider;
+        using X509Certificate2 own = Make(time.GetUtcNow(), ownHours);
+        using X509Certificate2 authority = Make(time.GetUtcNow(), authorityHours);
+        using X509Certificate2 former = Make(time.GetUtcNow(), 1);
+        var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => [former, authority] };
+        var log = new RecordingLogger();
+        using var expiry = new CertificateExpiry(1, tls, time, log);
+
+        await time.DelayAsync(TimeSpan.FromHours(4.4));
+        Assert.Empty(log.Lines);
+        await time.DelayAsync(TimeSpan.FromHours(1));
+
+        Assert.Contains(fault, Assert.Single(log.Lines).Text, StringComparison.Ordinal);
+    });
+
+    private static X509Certificate2 Make(DateTimeOffset now, int hours)
+    {
+        using var key = ECDsa.Create();
+        var request = new CertificateRequest("CN=Test", key, HashAlgorithmName.SHA256);
+        return request.CreateSelfSigned(now, now.AddHours(hours));
+    }
+}

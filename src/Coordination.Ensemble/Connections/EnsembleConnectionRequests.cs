@@ -111,10 +111,10 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
             answer = answer with { Body = connection.Explain(answer, request) };
         if (RequestKind.IsWrite<T>() && _pending is { Count: > 0 } && !PlantedBugs.IsOn(PlantedBugs.RefusedOutOfTurn))
         {
-            // Refused before it came to the log, and answered when the writes before it are.
-            var refused = new LoggedWrite(connection, header.Xid, endsSession: false);
-            refused.Refuse(answer);
-            AddPending(refused);
+            // Refused before it came to the log, or remembered. It is answered when the writes before it are.
+            var write = new LoggedWrite(connection, header.Xid, endsSession: false);
+            write.DecideWithoutLog(answer);
+            AddPending(write);
             return;
         }
 

@@ -10,7 +10,7 @@ namespace Coordination.Ensemble.Connections;
 internal sealed class LoggedWrite(EnsembleConnection connection, int xid, bool endsSession) : PendingRequest
 {
     private Answer<Response>? _answer;
-    private bool _isRefused;
+    private bool _getsNewestZxid;
 
     public EnsembleConnection Connection => connection;
 
@@ -23,15 +23,16 @@ internal sealed class LoggedWrite(EnsembleConnection connection, int xid, bool e
     public void Decide(in Answer<Response> answer) => _answer = answer;
 
     /// <summary>
-    /// It never comes to the log. The answer waits for its turn, and gets the zxid of that moment: Java's client takes
-    /// the zxid of each answer for the newest that it has seen.
+    /// It is refused before the log, or was done earlier and keeps the zxid of then. The answer waits for its turn. A
+    /// third-party client sends no write again, and gets the zxid of that turn: Java's takes each zxid for the newest.
     /// </summary>
-    public void Refuse(in Answer<Response> answer) => (_answer, _isRefused) = (answer, true);
+    public void DecideWithoutLog(in Answer<Response> answer) =>
+        (_answer, _getsNewestZxid) = (answer, !connection.RemembersAnswers);
 
     public override void Answer(EnsembleConnectionRequests requests)
     {
         Answer<Response> answer =
             _answer ?? throw new InvalidOperationException("It is not known yet what came of the write.");
-        requests.Answer(xid, _isRefused ? answer with { Zxid = connection.State.Tree.LastZxid } : answer);
+        requests.Answer(xid, _getsNewestZxid ? answer with { Zxid = connection.State.Tree.LastZxid } : answer);
     }
 }

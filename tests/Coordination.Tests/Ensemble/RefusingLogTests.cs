@@ -33,7 +33,40 @@ public class RefusingLogTests
         Commit();
 
         Assert.Equal(["1 Ok", "2 BadArguments", "3 Ok"], _client.Sink.Told);
-        Assert.All(_client.Sink.Answers, told => Assert.Equal(Ensemble.LastZxid, told.Answer.Zxid));
+    }
+
+    [Fact]
+    public void The_zxid_does_not_go_back_at_a_refused_write_of_a_third_party_client()
+    {
+        ClientUnderTest other = _ensemble.Connect(origin: new ConnectionOrigin { RemembersAnswers = false });
+        Commit();
+        other.Sink.Forget();
+        other.Send(Create("/a"));
+        other.Send(Create("/a") with { Data = new byte[101] });
+
+        Commit();
+
+        Assert.Equal(["1 Ok", "2 BadArguments"], other.Sink.Told);
+        Assert.All(other.Sink.Answers, told => Assert.Equal(Ensemble.LastZxid, told.Answer.Zxid));
+    }
+
+    [Theory, InlineData("/b", "2 Ok"), InlineData("/no/b", "2 NoNode")]
+    public void A_remembered_answer_keeps_its_zxid_behind_a_write_in_the_log(string path, string told)
+    {
+        _client.Send(Create("/a"));
+        _client.Send(Create(path));
+        Log.Refuse(Ensemble);
+        Commit();
+        Zxid done = _client.Sink.Answers.Last().Answer.Zxid;
+        ClientUnderTest again = _ensemble.Reconnect(_client);
+        Commit();
+        again.Sink.Forget();
+
+        again.Send(Create("/a"));
+        again.Send(Create(path));
+        Commit();
+
+        Assert.Equal((told, done), (again.Sink.Told[^1], again.Sink.Answers.Last().Answer.Zxid));
     }
 
     [Fact]

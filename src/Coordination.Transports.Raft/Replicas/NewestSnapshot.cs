@@ -22,7 +22,9 @@ internal sealed class NewestSnapshot
         {
             using IStorageFile? file = directory.Snapshots.Open(position);
             string? fault = "it is gone.";
-            RestoredTree? tree = file is null ? null : RestoredTree.TryLoad(file, position, out fault, background);
+            RestoredTree? tree = file is null
+                ? null
+                : RestoredTree.TryLoad(file, position, directory.Snapshots.Cluster, out fault, background);
             return (tree, fault);
         });
     }

@@ -51,7 +51,7 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
         {
             string? fault = newest?.FaultOf(position);
             if (fault is null)
-                loaded = TryLoad(file, position, out fault);
+                loaded = TryLoad(file, position, directory.Snapshots.Cluster, out fault);
             return fault;
         }
     }
@@ -61,7 +61,7 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
     {
         using IStorageFile? file = files.Open(position);
         string? fault = null;
-        return (file is null ? null : TryLoad(file, position, out fault))
+        return (file is null ? null : TryLoad(file, position, files.Cluster, out fault))
             ?? throw new StorageException(StorageFault.Damaged, files.Describe(position, fault ?? "it is gone."));
     }
 
@@ -70,15 +70,22 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
     /// <param name="position">The position that the file stands for, by its name or by its sender. The log was searched
     /// for this one, so a file that has the tree of another entry is damaged: entries would be applied twice, or left
     /// out.</param>
+    /// <param name="cluster">The cluster of this replica.</param>
     /// <param name="fault">What is wrong with it, as a sentence that names the offset.</param>
     /// <param name="background">What does a part of the work; null if nobody does.</param>
     public static RestoredTree? TryLoad(
-        IStorageFile file, LogPosition position, out string? fault, IWorkScheduler? background = null)
+        IStorageFile file, LogPosition position, Guid cluster, out string? fault, IWorkScheduler? background = null)
     {
         fault = "at offset 0: its header is invalid.";
         if (!SnapshotHeader.TryRead(file, out SnapshotHeader? header, out int length)
             || !ClusterOrigin.TryRead(header.Members.Context.Span, out ClusterOrigin origin))
             return null;
+        if (header.Cluster != default && header.Cluster != cluster)
+        {
+            fault = $"it belongs to cluster {header.Cluster}, not to {cluster}.";
+            return null;
+        }
+
         if (header.Position != position)
         {
             fault = $"it has the tree of entry {header.Position.Index} in term {header.Position.Term}.";

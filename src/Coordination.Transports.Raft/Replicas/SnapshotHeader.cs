@@ -8,7 +8,9 @@ namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
 /// The header of a snapshot file, which precedes the tree; little-endian:
-/// <code>magic u64 | version u32 | crc32c u32 of the rest | length u32 | index i64 | term i64 | members</code>
+/// <code>magic u64 | version u32 | crc32c u32 of the rest | length u32 | index i64 | term i64 | cluster 16 |
+/// members</code>
+/// The length is that of the last two. Version 1 has no cluster.
 /// Every later format keeps the first 20 bytes and the extent of the checksum, and adds its version minus 1 to the
 /// checksum. So a damaged version is not taken for a later format.
 /// </summary>
@@ -17,24 +19,29 @@ namespace Coordination.Transports.Raft.Replicas;
 internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
 {
     private const ulong Magic = 0x50414e53_524f4f43; // "COORSNAP"
-    private const uint Version = 1;
+    private const uint Version = 2;
+    private const int ClusterBytes = 16;
     private const int ChecksumAt = 12;
     private const int CheckedAt = 16;
-    private const int MembersAt = 36;
+    private const int RestAt = 36;
     private const int MostBytes = 1 << 20;
+
+    /// <summary>The cluster that has written the snapshot; empty for version 1.</summary>
+    public Guid Cluster { get; init; }
 
     public byte[] ToBytes()
     {
-        byte[] members = MembershipCodec.Encode(Members);
-        byte[] bytes = new byte[MembersAt + members.Length];
+        (uint version, byte[] cluster) = Cluster == default ? (1, []) : (Version, Cluster.ToByteArray());
+        byte[] rest = [.. cluster, .. MembershipCodec.Encode(Members)];
+        byte[] bytes = new byte[RestAt + rest.Length];
         Span<byte> span = bytes;
         BinaryPrimitives.WriteUInt64LittleEndian(span, Magic);
-        BinaryPrimitives.WriteUInt32LittleEndian(span[8..], Version);
-        BinaryPrimitives.WriteInt32LittleEndian(span[CheckedAt..], members.Length);
+        BinaryPrimitives.WriteUInt32LittleEndian(span[8..], version);
+        BinaryPrimitives.WriteInt32LittleEndian(span[CheckedAt..], rest.Length);
         BinaryPrimitives.WriteInt64LittleEndian(span[20..], Position.Index);
         BinaryPrimitives.WriteInt64LittleEndian(span[28..], Position.Term);
-        members.CopyTo(span[MembersAt..]);
-        BinaryPrimitives.WriteUInt32LittleEndian(span[ChecksumAt..], ChecksumOf(span, Version));
+        rest.CopyTo(span[RestAt..]);
+        BinaryPrimitives.WriteUInt32LittleEndian(span[ChecksumAt..], ChecksumOf(span, version));
         return bytes;
     }
 
@@ -47,14 +54,14 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
     {
         header = null;
         length = 0;
-        byte[] front = new byte[MembersAt];
+        byte[] front = new byte[RestAt];
         if (file.Read(0, front) < front.Length || BinaryPrimitives.ReadUInt64LittleEndian(front) != Magic)
             return false;
-        int members = BinaryPrimitives.ReadInt32LittleEndian(front.AsSpan(CheckedAt));
-        if (members is < 0 or > MostBytes)
+        int rest = BinaryPrimitives.ReadInt32LittleEndian(front.AsSpan(CheckedAt));
+        if (rest is < 0 or > MostBytes)
             return false;
         uint version = BinaryPrimitives.ReadUInt32LittleEndian(front.AsSpan(8));
-        byte[] whole = new byte[MembersAt + members];
+        byte[] whole = new byte[RestAt + rest];
         if (file.Read(0, whole) < whole.Length
             || ChecksumOf(whole, version) != BinaryPrimitives.ReadUInt32LittleEndian(whole.AsSpan(ChecksumAt)))
             return false;
@@ -64,13 +71,17 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
                 StorageFault.TooNew, $"A snapshot has format {version}, and this version reads up to {Version}.");
         }
 
-        if (!MembershipCodec.TryDecode(whole.AsSpan(MembersAt), out Membership? membership))
+        int cluster = version == 1 ? 0 : ClusterBytes;
+        if (rest < cluster || !MembershipCodec.TryDecode(whole.AsSpan(RestAt + cluster), out Membership? membership))
             return false;
         length = whole.Length;
         var position = new LogPosition(
             BinaryPrimitives.ReadInt64LittleEndian(whole.AsSpan(20)),
             BinaryPrimitives.ReadInt64LittleEndian(whole.AsSpan(28)));
-        header = new SnapshotHeader(position, membership);
+        header = new SnapshotHeader(position, membership)
+        {
+            Cluster = cluster == 0 ? default : new Guid(whole.AsSpan(RestAt, cluster)),
+        };
         return true;
     }
 

@@ -82,7 +82,7 @@ internal sealed partial class SnapshotReceiver(
 
     private bool TryInstall(SnapshotFileWriter file, byte peer, PeerMessage.SnapshotPart part)
     {
-        RestoredTree? tree = RestoredTree.TryLoad(file.File, part.Position, out string? fault);
+        RestoredTree? tree = RestoredTree.TryLoad(file.File, part.Position, files.Cluster, out string? fault);
         if (tree is not null)
         {
             file.Commit();

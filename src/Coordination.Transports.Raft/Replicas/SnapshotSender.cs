@@ -175,7 +175,7 @@ internal sealed partial class SnapshotSender(
     /// has none.
     /// </summary>
     private string? Check(Sending sending) =>
-        RestoredTree.TryLoad(sending.File, sending.Position, out string? fault) is null
+        RestoredTree.TryLoad(sending.File, sending.Position, files.Cluster, out string? fault) is null
             ? files.Describe(sending.Position, fault!) // Not null: it was not loaded.
             : null;
 

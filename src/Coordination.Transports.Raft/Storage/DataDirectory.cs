@@ -28,7 +28,11 @@ internal sealed class DataDirectory : IDisposable
 
     public SnapshotFiles Snapshots { get; }
 
-    public ReplicaIdentity Identity { get; private set; }
+    public ReplicaIdentity Identity
+    {
+        get;
+        private set => (field, Snapshots.Cluster) = (value, value.ClusterId);
+    }
 
     /// <summary>Opens the directory of a replica. Creates it if it does not exist.</summary>
     /// <param name="storage">The directory.</param>

@@ -22,6 +22,9 @@ internal sealed class SnapshotFiles(IStorage storage)
     /// <summary>Tries to load a snapshot. Returns its fault; null if it has none.</summary>
     public delegate string? Loader(LogPosition position, IStorageFile file);
 
+    /// <summary>The cluster that the directory belongs to.</summary>
+    public Guid Cluster { get; set; }
+
     /// <summary>All snapshots, the newest first, without those that are passed over.</summary>
     public IReadOnlyList<LogPosition> List() =>
     [

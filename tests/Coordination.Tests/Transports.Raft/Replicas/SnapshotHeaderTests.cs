@@ -10,8 +10,26 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 /// <summary>The header of a snapshot tells damage from a later format.</summary>
 public sealed class SnapshotHeaderTests
 {
-    private readonly byte[] _bytes = new SnapshotHeader(
-        new LogPosition(7, 2), new Membership([new Member(1, default, MemberRoles.Voter, "a:1")])).ToBytes();
+    private static readonly Guid Cluster = new(5, 0, 0, new byte[8]);
+
+    private static readonly SnapshotHeader WithoutCluster =
+        new(new LogPosition(7, 2), new Membership([new Member(1, default, MemberRoles.Voter, "a:1")]));
+
+    private readonly byte[] _bytes = (WithoutCluster with { Cluster = Cluster }).ToBytes();
+
+    /// <summary>Format 1 is that of <c>Goldens/replica-1.txt</c>.</summary>
+    [Fact]
+    public void Format_2_is_format_1_with_the_cluster_before_the_members()
+    {
+        byte[] first = WithoutCluster.ToBytes();
+        using IStorageFile file = new SimulatedDisk(new SeededRandom(1)).Create("snapshot");
+        file.Write(0, _bytes);
+
+        Assert.Equal([2, 0, 0, 0], _bytes[8..12]);
+        Assert.Equal([.. first[20..36], 5, .. new byte[15], .. first[36..]], _bytes[20..]);
+        Assert.True(SnapshotHeader.TryRead(file, out SnapshotHeader? read, out int length));
+        Assert.Equal((Cluster, _bytes.Length), (read.Cluster, length));
+    }
 
     [Fact]
     public void Every_flipped_bit_is_damage()
@@ -28,13 +46,13 @@ public sealed class SnapshotHeaderTests
     [Fact]
     public void A_later_format_with_its_checksum_is_named()
     {
-        BinaryPrimitives.WriteUInt32LittleEndian(_bytes.AsSpan(8), 2);
-        BinaryPrimitives.WriteUInt32LittleEndian(_bytes.AsSpan(12), Checksum.Of(_bytes.AsSpan(16)) + 1);
+        BinaryPrimitives.WriteUInt32LittleEndian(_bytes.AsSpan(8), 3);
+        BinaryPrimitives.WriteUInt32LittleEndian(_bytes.AsSpan(12), Checksum.Of(_bytes.AsSpan(16)) + 2);
 
         StorageException error = Assert.Throws<StorageException>(() => TryRead());
 
         Assert.Equal(
-            (StorageFault.TooNew, "A snapshot has format 2, and this version reads up to 1."),
+            (StorageFault.TooNew, "A snapshot has format 3, and this version reads up to 2."),
             (error.Fault, error.Message));
     }
 

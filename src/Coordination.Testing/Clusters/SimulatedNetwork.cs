@@ -22,6 +22,9 @@ internal sealed class SimulatedNetwork(Simulation simulation)
     public Func<SeededRandom, TimeSpan> Latency { get; set; } =
         static random => random.NextTime(TimeSpan.Zero, TimeSpan.FromMilliseconds(3));
 
+    /// <summary>The bytes that each link carries in a second; 0 for no limit.</summary>
+    public double BytesPerSecond { get; set; }
+
     /// <summary>Returns whether a single message to a replica is lost.</summary>
     public Func<byte, PeerMessage, bool> Loses { get; set; } = static (_, _) => false;
 
@@ -83,6 +86,7 @@ internal sealed class SimulatedNetwork(Simulation simulation)
     private sealed class Link(SimulatedNetwork network, Station from, Station to) : IThreadPoolWorkItem
     {
         private readonly Queue<(ReplicaIdentity From, PeerMessage Message)> _underWay = [];
+        private TimeSpan _lastSent;
         private TimeSpan _lastArrival;
 
         public bool IsBroken { get; set; }
@@ -90,7 +94,10 @@ internal sealed class SimulatedNetwork(Simulation simulation)
         public void Send(PeerMessage message, TimeSpan now, TimeSpan latency)
         {
             _underWay.Enqueue((from.Identity(), message));
-            _lastArrival = now + latency > _lastArrival ? now + latency : _lastArrival;
+            _lastSent = now > _lastSent ? now : _lastSent;
+            if (network.BytesPerSecond > 0)
+                _lastSent += TimeSpan.FromSeconds(PeerCodec.MostBytesOf(message) / network.BytesPerSecond);
+            _lastArrival = _lastSent + latency > _lastArrival ? _lastSent + latency : _lastArrival;
             to.Time.Post(this, _lastArrival - now);
         }
 

@@ -31,8 +31,9 @@ internal sealed class CoreActor(
 {
     private const int MostBytesPerMessage = 64 << 10; // See RaftConfig.
 
-    // Far below the limit of a link. Above that limit messages are dropped, and the leader counts as unreachable.
-    private const long MostBytesHandedOn = 8 << 20;
+    // This replica's answers and pings wait behind these bytes. If they wait for an election time-out, the leader
+    // takes the replica for lost.
+    private const long MostBytesHandedOn = 2 << 20;
 
     // So that their array has less than 85,000 bytes. The garbage collector puts a larger one into the oldest
     // generation, which keeps the commands long after their end.

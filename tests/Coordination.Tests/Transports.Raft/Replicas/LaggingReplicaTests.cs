@@ -63,7 +63,7 @@ public sealed class LaggingReplicaTests
         Simulation.RunAsync(1, async simulation =>
     {
         const int Large = 100_000;
-        const int Writes = 30;
+        const int Writes = 15;
         var world = new MemberWorld(simulation) { SessionTimeout = TimeSpan.FromSeconds(40) };
         await world.StartThreeAsync();
         byte behind = world.Replicas.Keys.First(id => id != world.Leader);

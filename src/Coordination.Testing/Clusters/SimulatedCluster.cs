@@ -33,7 +33,10 @@ internal sealed class SimulatedCluster : IServers
         (Simulation, Faults, Mix, Ordered, Configure) = (simulation, faults, mix, ordered, configure);
         SeededRandom random = simulation.Random.Fork("cluster");
         SegmentBytes = 4096 * random.Next(2, 17);
-        Snapshots = new SnapshotPolicy(Entries: random.Next(10, 300), EntriesKept: random.Next(50));
+        Snapshots = new SnapshotPolicy(Entries: random.Next(10, 300), EntriesKept: random.Next(50))
+        {
+            EntriesPerDigest = random.Next(16, 65),
+        };
         Network = new SimulatedNetwork(simulation)
         {
             BreakChance = mix.Disconnect / MessagesPerRequest,
@@ -66,7 +69,7 @@ internal sealed class SimulatedCluster : IServers
 
     /// <summary>
     /// The rules for snapshots. They are taken far more often than in production, so that replicas that return need
-    /// them.
+    /// them. Replicas compare their states far more often too.
     /// </summary>
     public SnapshotPolicy Snapshots { get; }
 

@@ -62,11 +62,13 @@ internal sealed class SimulatedReplica : ITransport
 
     public ITransportConnection Open(IConnectionSink sink) => new ReplicaTransport(Ensemble).Open(sink);
 
-    /// <summary>Crashes the replica: at once, or at one of the next operations of its disk.</summary>
+    /// <summary>Crashes the replica at once or at one of the next operations of its disk, or stops it.</summary>
     public void FailSoon()
     {
         if (_random.Chance(0.3))
             Process.Crash();
+        else if (_random.Chance(0.2))
+            Suffer(FaultKind.RestartReplica, _random.NextTime(TimeSpan.Zero, LongestDowntime));
         else
             _disk.Plan = (_disk.Steps + _random.Next(1, 10), DiskFaults[_random.Next(DiskFaults.Length)]);
     }

@@ -3,6 +3,8 @@ namespace Coordination.Interop.Tests.Replicas;
 /// <summary>The faults of a cluster. Each one ends with everything mended, and every replica started.</summary>
 internal sealed class ClusterFaults(ReplicaCluster cluster, ClusterWork work, Random random)
 {
+    private const string Killed = "killed";
+    private const string Frozen = "frozen";
     private const string Isolated = "cut off until it stops serving";
     private const string OneWay = "cut one way";
     private const string Deserted = "cut from its clients";
@@ -11,6 +13,9 @@ internal sealed class ClusterFaults(ReplicaCluster cluster, ClusterWork work, Ra
     private const string FailingSync = "failing sync";
 
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The faults that each run does to a leader.</summary>
+    public static string[] OfLeader => [Killed, Frozen];
 
     /// <summary>The faults that the kernel makes real, if the cluster runs in network namespaces.</summary>
     public static string[] OfKernel => [Isolated, OneWay, Deserted, Filled];
@@ -21,10 +26,10 @@ internal sealed class ClusterFaults(ReplicaCluster cluster, ClusterWork work, Ra
     /// <summary>All that can be done to a replica.</summary>
     public IEnumerable<(string Name, Func<int, Task> Deed)> For(int victim)
     {
-        yield return ("killed", KillAsync);
-        yield return ("killed", KillAsync);
+        yield return (Killed, KillAsync);
+        yield return (Killed, KillAsync);
         yield return ("all killed", _ => KillAllAsync());
-        yield return ("frozen", FreezeAsync);
+        yield return (Frozen, FreezeAsync);
         yield return ("cut off", replica => CutAsync([.. From(replica), .. To(replica)]));
         yield return (OneWay, replica => CutAsync([(replica, Other(replica))]));
         yield return ("ended", EndAsync);

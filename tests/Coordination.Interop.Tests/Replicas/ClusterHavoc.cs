@@ -14,7 +14,7 @@ internal sealed class ClusterHavoc
     private readonly SurvivedFaults _survived = new();
     private readonly RecentLines _story = new(LinesOfStory);
 
-    // The faults that only some clusters can have come first, so that a short run has each of them.
+    // The most important faults come first, so that a short run has each of them.
     private readonly Queue<string> _due;
 
     public ClusterHavoc(ReplicaCluster cluster, int seed)
@@ -22,7 +22,7 @@ internal sealed class ClusterHavoc
         (_cluster, _random) = (cluster, new Random(seed));
         string[] ofKernel = cluster.Network.LosesPackets ? ClusterFaults.OfKernel : [];
         string[] ofDisk = cluster.Replicas.Any(replica => replica.Disk.IsFaulty) ? ClusterFaults.OfDisk : [];
-        _due = new Queue<string>([.. ofKernel, .. ofDisk]);
+        _due = new Queue<string>([.. ClusterFaults.OfLeader, .. ofKernel, .. ofDisk]);
     }
 
     /// <summary>The faults that the cluster has survived.</summary>
@@ -78,7 +78,7 @@ internal sealed class ClusterHavoc
         while (true)
         {
             int victim = _random.Next(ReplicaCluster.Size);
-            if (_random.Next(2) == 0)
+            if (_random.Next(2) == 0 || ClusterFaults.OfLeader.Contains(due))
                 victim = leader ?? victim;
             (string Name, Func<int, Task> Deed)[] possible =
                 [.. faults.For(victim).Where(fault => due is null || fault.Name == due)];

@@ -1,5 +1,6 @@
 #if COORDINATION_PLANTED_BUGS
 using Coordination.Raft.Internal;
+using Coordination.Tests.Raft.Exploring;
 using Coordination.Tests.Raft.Simulated;
 
 namespace Coordination.Simulation.Tests.Raft;
@@ -15,5 +16,18 @@ public sealed class RaftPlantedBugTests
 
     [Theory, MemberData(nameof(Bugs))]
     public void A_planted_bug_of_the_core_is_found(string bug) => SeedHunt.Run(bug, seed => RaftRun.Run(seed));
+
+    [Theory]
+    [InlineData(PlantedRaftBugs.VotesForOldLogs)]
+    [InlineData(PlantedRaftBugs.VotesTwice)]
+    public void The_explorer_finds_a_planted_bug(string bug)
+    {
+        using IDisposable planted = SeedHunt.Plant(bug);
+
+        var found = Assert.Throws<InvalidOperationException>(
+            () => new RaftExplorer(RaftBounds.AfterCommit).Explore(mostStates: 50_000));
+
+        TestLog.Print($"{bug} -> {found.Message}");
+    }
 }
 #endif

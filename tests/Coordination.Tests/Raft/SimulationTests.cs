@@ -18,7 +18,12 @@ public sealed class SimulationTests
         for (ulong seed = first; seed < first + (ulong)seeds; seed++)
         {
             if (Record.Exception(() => RaftRun.Run(seed)) is { } failure)
-                throw new InvalidOperationException($"Seed {seed}: {failure.Message}", failure);
+            {
+                throw new InvalidOperationException(
+                    $"Seed {seed}: {failure.Message}\nTo replay: run the test with the seeds of the commit, and "
+                    + $"COORDINATION_TEST_SCALE=2 COORDINATION_FRESH_SEED={seed}.",
+                    failure);
+            }
         }
     }
 }

@@ -20,6 +20,9 @@ public sealed class ExplorerTests(ITestOutputHelper output)
     public void No_order_of_events_breaks_one_while_members_change(string members, int depth) =>
         Explore(new RaftBounds(3, Terms: 3, 0, 0, 0, Ticks: 1, Messages: 4, members, IsOrderly: true), depth);
 
+    [Fact]
+    public void No_order_of_events_loses_a_committed_entry() => Explore(RaftBounds.AfterCommit, depth: 5);
+
     /// <summary>Everything that may happen, together; at scale 10 for some minutes.</summary>
     [Fact]
     public void No_order_of_events_within_the_full_bounds_breaks_one()

@@ -15,6 +15,10 @@ namespace Coordination.Tests.Raft.Exploring;
 /// Whether links keep their order, and disks write at once. They nearly always do; and it makes longer paths
 /// affordable.
 /// </param>
+/// <param name="HasCommitted">
+/// Whether the paths begin after replica 1 was elected and has committed an entry that the last replica lacks. From an
+/// empty cluster, no affordable path is long enough to lose a committed entry.
+/// </param>
 internal sealed record RaftBounds(
     int Replicas,
     int Terms,
@@ -24,4 +28,10 @@ internal sealed record RaftBounds(
     int Ticks,
     int Messages,
     string Change = "",
-    bool IsOrderly = false);
+    bool IsOrderly = false,
+    bool HasCommitted = false)
+{
+    /// <summary>Two further elections after a commit, with a further entry and a crash.</summary>
+    public static RaftBounds AfterCommit { get; } =
+        new(3, Terms: 4, Proposals: 1, Crashes: 1, 0, Ticks: 1, Messages: 4, IsOrderly: true, HasCommitted: true);
+}

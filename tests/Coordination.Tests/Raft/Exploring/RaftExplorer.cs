@@ -54,12 +54,15 @@ internal sealed class RaftExplorer(RaftBounds bounds)
         var world = new RaftWorld(
             voters, bounds.Replicas, configure: config => config with { ElectionTicks = 1_000_000 });
         world.Settle();
-        if (bounds.Change.Length == 0)
+        if (bounds.Change.Length == 0 && !bounds.HasCommitted)
             return world;
         world[1].Step(RaftInput.Campaign.Instance);
         world.Settle();
-        world[1].Step(Change("1 2 (3)"));
-        world.Settle();
+        if (bounds.HasCommitted)
+            Make(world, new RaftMove(RaftMoveKind.Propose, 1));
+        else
+            world[1].Step(Change("1 2 (3)"));
+        world.Settle(isLost: letter => bounds.HasCommitted && letter.To == bounds.Replicas);
         return world;
     }
 

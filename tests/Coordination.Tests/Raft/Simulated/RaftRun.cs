@@ -11,6 +11,9 @@ namespace Coordination.Tests.Raft.Simulated;
 /// </summary>
 internal sealed class RaftRun
 {
+    private const int ElectionTicks = 3; // A time-out is drawn from this to twice this.
+    private const int MostTimeOutsToRecover = 20; // RAFT.md §10.2
+
     private readonly Random _random;
     private readonly RaftWorld _world;
     private readonly HashSet<(byte From, byte To)> _cuts = [];
@@ -42,7 +45,7 @@ internal sealed class RaftRun
         _replicas = Math.Min(5, voters + (_changes > 0 ? 2 : 0));
         _world = new RaftWorld(voters, _replicas, seed, config => config with
         {
-            ElectionTicks = 3,
+            ElectionTicks = ElectionTicks,
             MostMessagesInFlight = most,
             MostBytesPerMessage = bytes,
             EntriesKeptBehindSnapshot = _keptEntries,
@@ -200,7 +203,7 @@ internal sealed class RaftRun
         }
 
         long before = _world.History.LastIndex;
-        for (int i = 0; i < 200 && !IsWell(before); i++)
+        for (int i = 0; i < MostTimeOutsToRecover * 2 * ElectionTicks && !IsWell(before); i++)
         {
             _world.Tick();
             if (_world.Leader is { } leader && _world.History.LastIndex <= before + 1)

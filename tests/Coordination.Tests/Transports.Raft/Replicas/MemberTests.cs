@@ -102,10 +102,14 @@ public sealed class MemberTests
         await FoundAsync(world);
         await world.StopAsync(3);
         await world.RemoveAsync(3, over: 1);
+        await world.PassAsync(2_000);
+        int lines = world.LogOf(1).Lines.Count + world.LogOf(2).Lines.Count;
 
         RunningReplica returned = world.Start(3, 1, 2, 3);
         await world.PassAsync(5_000);
 
+        Assert.Equal(lines, world.LogOf(1).Lines.Count + world.LogOf(2).Lines.Count); // No leader was lost or elected.
+        Assert.StartsWith("Replica 3 was removed from its cluster.", returned.Ensemble.Failure?.Message);
         Assert.True(returned.Failed.IsCancellationRequested);
         Assert.Equal(StorageFault.Removed, Assert.IsType<StorageException>(returned.Ensemble.Failure).Fault);
         Assert.Equal([1, 2], world.VotersOf(1));

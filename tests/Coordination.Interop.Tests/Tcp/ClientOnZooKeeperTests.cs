@@ -136,15 +136,18 @@ public sealed class ClientOnZooKeeperTests(RealZooKeeper real) : IClassFixture<R
     [Fact]
     public async Task A_session_that_was_ended_by_another_is_lost_and_the_next_is_opened()
     {
-        await using CoordinationClient client = await ConnectAsync(real.ConnectString);
+        await using var proxy = new CuttableProxy(real.ConnectString);
+        await using CoordinationClient client = await ConnectAsync(proxy.ConnectString, RealZooKeeper.Patient);
         await client.CreateAsync("/lost", mode: CreateMode.Ephemeral);
         ICoordinationSession before = client.Session;
         var lost = new TaskCompletionSource();
         await using CancellationTokenRegistration registration = before.Lost.Register(lost.SetResult);
 
-        // Whoever knows the ticket may take the session over, and close it.
+        // Whoever knows the ticket may take the session over, and close it. The first client would take it back.
+        proxy.Cut();
         await (await ConnectAsync(real.ConnectString, new CoordinationClientOptions { Resume = before.Ticket }))
             .DisposeAsync();
+        proxy.Heal();
 
         await lost.Task.WaitAsync(Patience, TimeProvider.System);
         Assert.Null(await client.ExistsAsync("/lost"));

@@ -96,6 +96,7 @@ internal sealed class CoreActor(
         HandOn();
         TakeOutputs();
         changes.Follow(core);
+        levels.Follow(core); // A replica that is alone has no ticks.
         if (_hasTicked)
             ForgetAbandoned(); // These commands wait for a leader, or for room on the way to it.
         _hasTicked = false;

@@ -21,8 +21,11 @@ internal sealed class FeatureLevels(byte self, byte own)
     /// <summary>The level of every new cluster.</summary>
     public const byte First = 1;
 
+    /// <summary>From this level on, a snapshot names its cluster: format 2 of <see cref="SnapshotHeader"/>.</summary>
+    public const byte NamedSnapshots = 2;
+
     /// <summary>The level of this version.</summary>
-    public const byte Newest = 1;
+    public const byte Newest = NamedSnapshots;
 
     private readonly byte[] _said = new byte[byte.MaxValue + 1];
     private Membership? _settled;
@@ -74,6 +77,7 @@ internal sealed class FeatureLevels(byte self, byte own)
         });
     }
 
-    private static byte LevelOf(Membership members) =>
+    /// <summary>The level that these members have agreed on.</summary>
+    public static byte LevelOf(Membership members) =>
         ClusterOrigin.TryRead(members.Context.Span, out ClusterOrigin origin) ? origin.Level : First;
 }

@@ -29,6 +29,12 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
     /// <summary>The cluster that has written the snapshot; empty for version 1.</summary>
     public Guid Cluster { get; init; }
 
+    /// <summary>Creates a header in the newest format that all of its members can read.</summary>
+    public static SnapshotHeader For(LogPosition position, Membership members, Guid cluster) => new(position, members)
+    {
+        Cluster = FeatureLevels.LevelOf(members) >= FeatureLevels.NamedSnapshots ? cluster : default,
+    };
+
     public byte[] ToBytes()
     {
         (uint version, byte[] cluster) = Cluster == default ? (1, []) : (Version, Cluster.ToByteArray());

@@ -98,7 +98,7 @@ internal sealed class Snapshots(
         (_entries, _bytes, _share) = (0, 0, Draw(random));
         LogPosition end = PlantedBugs.IsOn(PlantedBugs.SnapshotSaysLess)
             ? Applied with { Index = Applied.Index - 1 } : Applied;
-        parts.Taker.Take(new SnapshotHeader(end, _members) { Cluster = files.Cluster }, ensemble.Capture());
+        parts.Taker.Take(SnapshotHeader.For(end, _members, files.Cluster), ensemble.Capture());
     }
 
     private static double Draw(Random random) => 0.75 + random.NextDouble() / 2;

@@ -68,15 +68,34 @@ public sealed class FeatureLevelTests
     [Fact]
     public Task A_replica_that_is_alone_is_upgraded_at_its_start() => Simulation.RunAsync(4, async simulation =>
     {
-        var world = new ReplicaUnderTest(simulation);
+        var world = new ReplicaUnderTest(simulation) { FeatureLevel = 1 };
         await world.Start().DisposeAsync();
         world.FeatureLevel = 2;
         RunningReplica later = world.Start();
         await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+        Assert.Equal(2, LevelOf(later));
         await later.DisposeAsync();
         world.FeatureLevel = 1;
 
         Assert.Contains(TooOld, Assert.Throws<StorageException>(() => world.Start()).Message);
+    });
+
+    [Theory, InlineData(1, false), InlineData(2, true)]
+    public Task Snapshots_name_their_cluster_only_if_the_oldest_member_can_read_that(byte oldest, bool isNamed) =>
+        Simulation.RunAsync(5, async simulation =>
+    {
+        MemberWorld world = await FoundAsync(simulation, oldest);
+        await RestartAsync(world, 1, level: 2);
+        await using CoordinationClient client = await world.ConnectAsync("a", 1);
+        for (int i = 0; i < 300; i++)
+            await client.SetAsync("/a", default);
+
+        using IStorageFile? file = new SnapshotFiles(world.DiskOf(1)).Open(world.SnapshotsOf(1)[0]);
+
+        Assert.NotNull(file);
+        Assert.True(SnapshotHeader.TryRead(file, out SnapshotHeader? header, out _));
+        Assert.Equal(isNamed, header.Cluster != Guid.Empty);
+        await world.StopAllAsync();
     });
 
     private static async Task<MemberWorld> FoundAsync(Simulation simulation, byte level)
@@ -99,6 +118,8 @@ public sealed class FeatureLevelTests
     }
 
     /// <summary>The level in force, as <c>mntr</c> has it.</summary>
-    private static long LevelOf(MemberWorld world, byte id) =>
-        world.Replicas[id].Ensemble.ReplicaFigures().Single(figure => figure.Key == "raft_feature_level").Value;
+    private static long LevelOf(RunningReplica replica) =>
+        replica.Ensemble.ReplicaFigures().Single(figure => figure.Key == "raft_feature_level").Value;
+
+    private static long LevelOf(MemberWorld world, byte id) => LevelOf(world.Replicas[id]);
 }

@@ -93,7 +93,7 @@ public sealed class JoiningMemberTests
         Assert.True(adding.IsCompletedSuccessfully);
         Membership members = world.Replicas[1].Members!; // Not null: the cluster is founded.
         Assert.Equal(("host4.example:1", MemberRoles.Voter), (members.Members[3].Address, members.Members[3].Roles));
-        Assert.InRange(members.Version, 1, 5); // Founded, added, joint, left, and moved.
+        Assert.InRange(members.Version, 1, 6); // Founded, raised in level, added, joint, left, and moved.
 
         await world.AddAsync(4, over: 1);
         await world.PassAsync(5_000);

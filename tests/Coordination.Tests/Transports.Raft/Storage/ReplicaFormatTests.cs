@@ -11,21 +11,23 @@ using Coordination.Work;
 namespace Coordination.Tests.Transports.Raft.Storage;
 
 /// <summary>
-/// What a replica stored once opens for ever, with all that users had in it. <c>Goldens/replica-1.txt</c> is the
-/// directory of <see cref="StoredReplica"/> as <see cref="GoldenDisk.Describe"/> has it; it is never written again. A
-/// new version of any format in it gets a file of its own beside it.
+/// What a replica stored once opens for ever, with all that users had in it. <c>Goldens/replica-N.txt</c> is the
+/// directory of <see cref="StoredReplica"/> at feature level N, as <see cref="GoldenDisk.Describe"/> has it. It is
+/// never written again.
 /// </summary>
 public sealed class ReplicaFormatTests
 {
-    private const string Golden = "replica-1.txt";
+    public static TheoryData<byte> Levels => [.. Enumerable.Range(1, FeatureLevels.Newest).Select(n => (byte)n)];
 
-    private readonly StoredReplica _stored = new();
+    public static MatrixTheoryData<byte, bool> Directories => new(Levels.Select(row => row.Data), [true, false]);
 
     /// <summary>Without its snapshot it comes to the same by all of its log.</summary>
-    [Theory, InlineData(true), InlineData(false)]
-    public Task A_replica_comes_to_what_was_stored(bool hasSnapshot) => Simulation.RunAsync(1, async simulation =>
+    [Theory, MemberData(nameof(Directories))]
+    public Task A_replica_comes_to_what_was_stored(byte level, bool hasSnapshot) =>
+        Simulation.RunAsync(1, async simulation =>
     {
-        SimulatedDisk disk = GoldenDisk.Read(Golden);
+        var stored = new StoredReplica(level);
+        SimulatedDisk disk = GoldenDisk.Read(GoldenOf(level));
         if (!hasSnapshot)
             disk.Delete(Assert.Single(disk.Files.Keys, name => name.EndsWith(".snap", StringComparison.Ordinal)));
         var machine = new ReplicaUnderTest(simulation) { Disk = disk, EntriesPerDigest = 1 };
@@ -35,14 +37,16 @@ public sealed class ReplicaFormatTests
 
         Assert.Null(replica.Ensemble.Failure);
         ZnodeTree tree = Read(replica.Ensemble.Capture());
-        Assert.Equal(_stored.Tree.Sessions, tree.Sessions);
-        Assert.Equal((_stored.Tree.LastZxid, _stored.Tree.Digest), (tree.LastZxid, tree.Digest));
-        Assert.Equal(_stored.Members.Members, replica.Members!.Members); // Not null: it belongs to a cluster.
+        Assert.Equal(stored.Tree.Sessions, tree.Sessions);
+        Assert.Equal((stored.Tree.LastZxid, stored.Tree.Digest), (tree.LastZxid, tree.Digest));
+        Assert.Equal(stored.Members.Members, replica.Members!.Members); // Not null: it belongs to a cluster.
     });
 
-    [Fact]
-    public void Format_1_is_written_as_ever() =>
-        Assert.Equal(GoldenDisk.TextOf(Golden), GoldenDisk.Describe(_stored.Disk));
+    [Theory, MemberData(nameof(Levels))]
+    public void Each_level_is_written_as_ever(byte level) =>
+        Assert.Equal(GoldenDisk.TextOf(GoldenOf(level)), GoldenDisk.Describe(new StoredReplica(level).Disk));
+
+    private static string GoldenOf(byte level) => $"replica-{level}.txt";
 
     private static ZnodeTree Read(TreeImage image)
     {

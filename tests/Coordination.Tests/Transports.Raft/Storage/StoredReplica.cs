@@ -38,7 +38,8 @@ internal sealed class StoredReplica
     private long _last = 1;
     private long _timeMs = 1_700_000_000_000;
 
-    public StoredReplica()
+    /// <param name="level">The feature level that the cluster reaches before its snapshot.</param>
+    public StoredReplica(byte level = FeatureLevels.First)
     {
         Members = Founders.Of([NewMember(1), NewMember(2), NewMember(3)], tree: null);
         Assert.True(ClusterOrigin.TryRead(Members.Context.Span, out _origin));
@@ -51,6 +52,8 @@ internal sealed class StoredReplica
         Add(EntryKind.Noop, default);
         AddZnodes();
         AddSessions();
+        if (level > FeatureLevels.First)
+            Change(Members.To([.. Members.Members], (_origin with { Level = level }).ToBytes()));
         Change(Members.To([.. Members.Members, NewMember(4) with { Roles = MemberRoles.Joining }]));
         Write(log);
         TakeSnapshot(directory, log);
@@ -176,7 +179,7 @@ internal sealed class StoredReplica
     {
         var position = new LogPosition(_last, Term);
         using SnapshotFileWriter file = directory.Snapshots.Create(position);
-        file.Write(new SnapshotHeader(position, Members).ToBytes());
+        file.Write(SnapshotHeader.For(position, Members, directory.Identity.ClusterId).ToBytes());
         file.TryWrite(Tree.Capture());
         file.Commit();
         log.SnapshotAt(position);

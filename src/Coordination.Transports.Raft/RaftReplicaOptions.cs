@@ -179,6 +179,9 @@ public sealed class RaftReplicaOptions : EnsembleOptions
 
     internal SnapshotPolicy Snapshots { get; set; } = SnapshotPolicy.Production;
 
+    /// <summary>The limit of the <see cref="Backlog"/>, in bytes.</summary>
+    internal long BacklogBytes { get; set; } = Backlog.DefaultBytes;
+
     /// <summary>Called with each command before it is applied; for simulations.</summary>
     internal Action<ClusterOrigin, Tree.Commands.Command>? Applied { get; set; }
 

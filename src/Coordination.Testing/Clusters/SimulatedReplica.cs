@@ -219,6 +219,8 @@ internal sealed class SimulatedReplica : ITransport
         options.Snapshots = _cluster.Snapshots;
         options.Applied = DrawWorkPerCommand(process.TimeProvider, random.Fork("applying"));
         options.AppliesOn = DrawApplierQueue(process.TimeProvider);
+        if (options.AppliesOn is not null)
+            options.BacklogBytes = 4 << 10; // So that a slow replica reaches the limit.
         var storage = new StorageOptions
         {
             SegmentBytes = _cluster.SegmentBytes,

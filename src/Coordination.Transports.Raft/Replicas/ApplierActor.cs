@@ -40,6 +40,9 @@ internal sealed class ApplierActor(
     private long _latestInstall;
     private bool _isOvertaken;
 
+    /// <summary>The entries that wait for this actor.</summary>
+    public required Backlog Backlog { get; init; }
+
     /// <summary>See <see cref="RaftReplicaOptions.Applied"/>.</summary>
     public Action<ClusterOrigin, Command>? Told { get; init; }
 
@@ -68,6 +71,10 @@ internal sealed class ApplierActor(
         return last;
     }
 
+    /// <summary>Takes committed entries. Only the core's thread may call this.</summary>
+    public void Take(ReadOnlyMemory<Entry> entries) =>
+        Post(new ApplierMessage.Committed(entries, Backlog.Add(entries.Span)));
+
     /// <summary>Notes a new role of the core. Only the core's thread may call this.</summary>
     public void Follow(ApplierMessage.Led led)
     {
@@ -84,6 +91,7 @@ internal sealed class ApplierActor(
                 case ApplierMessage.Committed committed:
                     if (!_isOvertaken)
                         Apply(committed.Entries.Span);
+                    Backlog.Remove(committed.Bytes);
                     break;
                 case ApplierMessage.Awaited awaited:
                     foreach (Proposed command in awaited.Commands)

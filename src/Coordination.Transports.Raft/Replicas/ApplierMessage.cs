@@ -9,8 +9,8 @@ internal abstract record ApplierMessage
     {
     }
 
-    /// <summary>Committed entries, in order.</summary>
-    public sealed record Committed(ReadOnlyMemory<Entry> Entries) : ApplierMessage;
+    /// <summary>Committed entries, in order, and their size in the <see cref="Backlog"/>.</summary>
+    public sealed record Committed(ReadOnlyMemory<Entry> Entries, long Bytes) : ApplierMessage;
 
     /// <summary>Commands that clients of this replica wait for.</summary>
     public sealed record Awaited(Proposed[] Commands) : ApplierMessage;

@@ -104,6 +104,8 @@ internal sealed class CoreActor(
 
     private void Step(RaftInput input)
     {
+        if (parts.Applier.Backlog.Refuses(input))
+            return;
         if (input is RaftInput.PeerUnreachable lost)
             Lose(lost.Peer);
         core.Step(input);
@@ -261,7 +263,7 @@ internal sealed class CoreActor(
             case RaftOutput.Apply apply:
                 Settle(apply.Entries.Span);
                 exchanges.LetGo();
-                parts.Applier.Post(new ApplierMessage.Committed(apply.Entries));
+                parts.Applier.Take(apply.Entries);
                 break;
             case RaftOutput.ReadReady ready when _syncs.Remove(ready.Token, out object? origin):
                 if (origin is MemberChange change)

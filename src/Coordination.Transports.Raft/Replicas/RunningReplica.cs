@@ -280,6 +280,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         parts.Applier = new ApplierActor(
             Ensemble, Commands, snapshots, _standing, digests, Tell, restored, _options.AppliesOn ?? _scheduler, Fail)
         {
+            Backlog = new Backlog(_options.BacklogBytes),
             Told = _options.Applied,
             Behind = (replica, time) => Log.ClockBehind(_logger, replica, time.TotalMinutes),
         };

@@ -32,6 +32,9 @@ internal sealed class MemberWorld(Simulation simulation)
     /// <inheritdoc cref="ReplicaUnderTest.EntriesPerDigest" />
     public int EntriesPerDigest { get; init; } = 16;
 
+    /// <inheritdoc cref="RaftReplicaOptions.BacklogBytes" />
+    public long BacklogBytes { get; init; } = Backlog.DefaultBytes;
+
     /// <summary>The session time-out of clients.</summary>
     public TimeSpan SessionTimeout { get; init; } = new CoordinationClientOptions().SessionTimeout;
 
@@ -87,6 +90,7 @@ internal sealed class MemberWorld(Simulation simulation)
             options.FindPeers = Registry is { } registry ? token => registry(id, token) : null;
             options.FounderCount = FounderCount;
             options.FixedPeers = FixedPeers;
+            options.BacklogBytes = BacklogBytes;
             options.Applied = (_, _) => Applying?.Invoke(id);
             options.ReadOnlyWithoutQuorum = AllowsReadOnly;
         };

@@ -29,6 +29,10 @@ public sealed class ScheduleTests
         });
     }
 
+    [Fact]
+    public Task The_tree_ends_as_the_engine_is_while_leaders_are_killed() =>
+        DyingLeaders.SweepAsync(20 * LongestStep, FollowAsync);
+
     // FsCheck asks synchronously; the run has a thread of its own.
     private static void Run(byte[] steps) => Simulation.RunAsync(1, async simulation =>
     {

@@ -18,6 +18,10 @@ public sealed class RunnerScheduleTests
     [Property(MaxTest = 100)]
     public void The_host_ends_with_what_it_is_asked_for(byte[] steps) => Run(steps);
 
+    [Fact]
+    public Task The_host_ends_with_what_it_is_asked_for_while_leaders_are_killed() =>
+        DyingLeaders.SweepAsync(20 * LongestStep, FollowAsync);
+
     // FsCheck asks synchronously; the run has a thread of its own.
     private static void Run(byte[] steps) => Simulation.RunAsync(1, async simulation =>
     {
@@ -54,6 +58,7 @@ public sealed class RunnerScheduleTests
         }
 
         Heal(world.Engine);
+        simulation.StopFaults();
         await world.PassAsync(60);
         await runner.DisposeAsync();
         Assert.Equal(

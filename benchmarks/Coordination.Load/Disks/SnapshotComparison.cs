@@ -36,6 +36,10 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
             await LoadServer.StartAsync(ServerKind.BareDurableWithSegments, context.Servers);
         await using LoadServer smallServer = await LoadServer.StartAsync(ServerKind.OursDurable, context.Servers);
         await using LoadServer largeServer = await LoadServer.StartAsync(ServerKind.OursDurable, context.Servers);
+
+        // The runtime compiles each server for the load that it sees first. That must be the same for both.
+        await WarmUpAsync(context, smallServer);
+        await WarmUpAsync(context, largeServer);
         Filling.Znodes(largeServer.EndPoint, Znodes).Dispose();
         using var bare = new SnapshotPhases(dataDirectory: null);
         using var small = new SnapshotPhases(smallServer.DataDirectory);
@@ -45,7 +49,7 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
             var plan = new LoadPlan
             {
                 Operation = LoadOperation.Set,
-                WarmUp = round == 0 ? context.FirstWarmUp : context.WarmUp,
+                WarmUp = context.WarmUp,
                 Measured = context.Measured,
             };
             await RunTurnAsync(context, During, largeServer, plan, large);
@@ -57,6 +61,18 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
         Add(board, Bare, bare.Between, context.Report);
         Add(board, Small, small.Between, context.Report);
         return Judge(context, board, small, large);
+    }
+
+    private static async Task WarmUpAsync(ComparisonContext context, LoadServer server)
+    {
+        var plan = new LoadPlan
+        {
+            Operation = LoadOperation.Set,
+            WarmUp = context.FirstWarmUp,
+            Measured = TimeSpan.FromSeconds(1),
+        };
+        await Generator.PrepareAsync(server.EndPoint, plan);
+        await RawGenerator.RunAsync(server, plan);
     }
 
     private bool Judge(ComparisonContext context, Scoreboard board, SnapshotPhases small, SnapshotPhases large)

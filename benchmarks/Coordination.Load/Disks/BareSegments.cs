@@ -3,16 +3,14 @@ using Microsoft.Win32.SafeHandles;
 namespace Coordination.Load.Disks;
 
 /// <summary>
-/// The least work for a log that keeps its data, and so cannot overwrite one file for ever. For each byte of the log, a
-/// thread writes a zero to a new file and syncs it. The sizes are those of a replica's segments.
+/// The least work for a log that finds its end by zeros. For each byte of the log, a thread writes a zero over an old
+/// file and syncs it. The sizes are those of a replica's segments.
 /// </summary>
 internal sealed class BareSegments
 {
     private const int SegmentBytes = 16 << 20;
     private const int BytesPerSync = 1 << 20;
     private const int BytesPerWrite = 64 << 10;
-    private const int BytesPerFreeing = 4 << 20;
-    private const int RestMs = 30;
 
     private readonly object _gate = new();
     private readonly byte[] _zeros = new byte[BytesPerWrite];
@@ -34,16 +32,9 @@ internal sealed class BareSegments
 
     private void FillForEver(string folder)
     {
+        using SafeFileHandle file = BareLog.CreateFile(folder);
         while (true)
         {
-            lock (_gate)
-            {
-                while (_used < SegmentBytes)
-                    Monitor.Wait(_gate);
-                _used %= SegmentBytes; // What it could not keep up with must not burden the next measurement.
-            }
-
-            SafeFileHandle file = BareLog.CreateFile(folder);
             for (int offset = 0; offset < SegmentBytes; offset += BytesPerWrite)
             {
                 RandomAccess.Write(file, _zeros, offset);
@@ -51,19 +42,11 @@ internal sealed class BareSegments
                     BareLog.Sync(file);
             }
 
-            _ = FreeAsync(file);
-        }
-    }
-
-    // In steps, as a replica does it: the syncs of the log wait while the disk is told of freed blocks.
-    private static async Task FreeAsync(SafeFileHandle file)
-    {
-        using (file)
-        {
-            for (int length = SegmentBytes - BytesPerFreeing; length > 0; length -= BytesPerFreeing)
+            lock (_gate)
             {
-                RandomAccess.SetLength(file, length);
-                await Task.Delay(RestMs);
+                while (_used < SegmentBytes)
+                    Monitor.Wait(_gate);
+                _used %= SegmentBytes; // What it could not keep up with must not burden the next measurement.
             }
         }
     }

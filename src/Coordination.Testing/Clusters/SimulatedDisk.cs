@@ -10,6 +10,7 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
 {
     private readonly SeededRandom _random = random;
     private readonly List<(string Directory, Action<Dictionary<string, SimulatedFile>> Apply)> _unsynced = [];
+    private readonly Dictionary<string, SimulatedFile> _spares = []; // One for each directory.
     private Dictionary<string, SimulatedFile> _durable = [];
     private Dictionary<string, SimulatedFile> _files = [];
     private bool _isLocked;
@@ -57,6 +58,14 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
         return OpenHandle(name, file);
     }
 
+    public IStorageFile Reuse(string name)
+    {
+        IStorageFile file = Create(name);
+        if (_spares.Remove(DirectoryOf(name), out SimulatedFile? spare) && !_isFull)
+            _files[name].Inherit(spare);
+        return file;
+    }
+
     public IStorageFile? Open(string name)
     {
         CheckWritable(name);
@@ -80,6 +89,16 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
     {
         Step(name);
         Change(name, files => files.Remove(name));
+    }
+
+    public void DeleteWithoutWaiting(List<string> names)
+    {
+        foreach (string name in names)
+        {
+            if (_files.TryGetValue(name, out SimulatedFile? file))
+                _spares[DirectoryOf(name)] = file;
+            Delete(name);
+        }
     }
 
     public IReadOnlyList<string> List(string directory)
@@ -239,6 +258,14 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
             if (disk._isFull && offset + bytes.Length > file.Length)
                 throw new StorageException(StorageFault.Full, $"{disk.Locate(name)} has no space left.");
             file.Write(offset, bytes);
+        }
+
+        public void EndAt(long length)
+        {
+            if (file.Length <= length)
+                return;
+            disk.Step(name);
+            file.Resize((int)length);
         }
 
         public void Sync()

@@ -37,6 +37,9 @@ internal sealed class SimulatedFile(byte[] content)
 
     public void Resize(int length) => _memory.Resize(length);
 
+    /// <summary>Takes the content of an old file, in memory and on the disk.</summary>
+    public void Inherit(SimulatedFile old) => (_memory, _durable) = (new(old.Bytes), new(old.Bytes));
+
     public void Sync()
     {
         _durable.Resize(Length);

@@ -78,6 +78,7 @@ internal sealed class SegmentPreparer(DataDirectory directory) : IThreadPoolWork
         IStorageFile file = _file ?? throw new InvalidOperationException("No segment was required.");
         header.Write(image);
         file.Write(0, image);
+        file.EndAt(_filled);
         if (!PlantedBugs.IsOn(PlantedStorageBugs.StartsUnsynced))
             file.Sync();
         Storage.Rename(Name, header.Name);
@@ -117,7 +118,7 @@ internal sealed class SegmentPreparer(DataDirectory directory) : IThreadPoolWork
             bool isCreated = false;
             try
             {
-                _file ??= Storage.Create(Name); // This also fails while the application uses all file handles.
+                _file ??= Storage.Reuse(Name); // This also fails while the application uses all file handles.
                 isCreated = true;
                 FillUpTo(Math.Min(size, _filled + ChunkBytes));
                 Failure = null;
@@ -156,7 +157,7 @@ internal sealed class SegmentPreparer(DataDirectory directory) : IThreadPoolWork
     {
         try
         {
-            _file ??= Storage.Create(Name);
+            _file ??= Storage.Reuse(Name);
             while (_filled < size)
             {
                 int length = Math.Min(WriteBytes, size - _filled);

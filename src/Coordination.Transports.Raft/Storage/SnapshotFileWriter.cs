@@ -10,13 +10,14 @@ namespace Coordination.Transports.Raft.Storage;
 /// <param name="directory">The directory of the file.</param>
 /// <param name="unfinishedName">The name of the file until it is committed.</param>
 /// <param name="name">The final name of the file.</param>
-internal sealed class SnapshotFileWriter(IStorage storage, string directory, string unfinishedName, string name)
-    : IDisposable
+/// <param name="reuses">Whether it may overwrite an old file, which has its old end until it is committed.</param>
+internal sealed class SnapshotFileWriter(
+    IStorage storage, string directory, string unfinishedName, string name, bool reuses = false) : IDisposable
 {
     // The file is synced in pieces of this size, because the log uses the same disk and waits for each sync.
     private const int PieceBytes = 1 << 20;
 
-    private readonly IStorageFile _file = storage.Create(unfinishedName);
+    private readonly IStorageFile _file = reuses ? storage.Reuse(unfinishedName) : storage.Create(unfinishedName);
     private long _synced;
     private bool _isCommitted;
 
@@ -26,7 +27,7 @@ internal sealed class SnapshotFileWriter(IStorage storage, string directory, str
     /// <summary>The number of bytes written so far.</summary>
     public long Length { get; private set; }
 
-    /// <summary>The file, which can be read back before it is committed.</summary>
+    /// <summary>The file. A new one can be read back before it is committed.</summary>
     public IStorageFile File => _file;
 
     public void Write(ReadOnlySpan<byte> bytes)
@@ -57,6 +58,7 @@ internal sealed class SnapshotFileWriter(IStorage storage, string directory, str
     /// <summary>Gives the file its final name. Returns when the tree is durable under this name.</summary>
     public void Commit()
     {
+        _file.EndAt(Length);
         if (!PlantedBugs.IsOn(PlantedStorageBugs.NamesUnsynced))
             Sync();
         storage.Rename(unfinishedName, name);

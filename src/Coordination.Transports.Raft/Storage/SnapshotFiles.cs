@@ -39,7 +39,7 @@ internal sealed class SnapshotFiles(IStorage storage)
     {
         string name = NameOf(position);
         string unfinished = name[..^Extension.Length] + (isReceived ? ".received" : "") + UnfinishedExtension;
-        return new SnapshotFileWriter(storage, Directory, unfinished, name)
+        return new SnapshotFileWriter(storage, Directory, unfinished, name, reuses: !isReceived)
         {
             Committed = () => _passedOver.TryRemove(position, out _), // It may replace one that was passed over.
         };

@@ -75,6 +75,7 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
             .. Directory.GetFiles(Sound, "*", SearchOption.AllDirectories)
                 .Select(file => Path.GetRelativePath(Sound, file))
                 .Where(static name => Path.GetFileName(name) is not ("lock" or "next"))
+                .Where(static name => Path.GetExtension(name) != ".spare")
                 .Order(StringComparer.Ordinal),
         ];
         for (int i = 0; i < names.Length * TestScale.Factor; i++)

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 
 namespace Coordination.Transports.Raft.Storage;
@@ -8,7 +7,7 @@ namespace Coordination.Transports.Raft.Storage;
 /// once, and the syncs of the log wait for that: 36 ms after a snapshot of 1,000,000 znodes. So a file is shortened
 /// step by step.
 /// </summary>
-internal static unsafe partial class DeletedFile
+internal static class DeletedFile
 {
     private const int StepBytes = 4 << 20;
 
@@ -17,16 +16,6 @@ internal static unsafe partial class DeletedFile
     private const int LongRestMs = 30;
     private const int ShortRestMs = 2;
     private const long LeastAmpleBytes = 1 << 30;
-
-    // Of Linux. See fcntl(2) and statx(2).
-    private const int SetSignal = 10;         // F_SETSIG
-    private const int IgnoredSignal = 23;     // SIGURG
-    private const int SetLease = 1024;        // F_SETLEASE
-    private const int WriteLease = 1;         // F_WRLCK
-    private const int OfHandle = 0x1000;      // AT_EMPTY_PATH
-    private const uint WantsLinks = 4;        // STATX_NLINK
-    private const int StatusWords = 64;
-    private const int LinksWord = 4;          // stx_nlink
 
     private static readonly ManualResetEventSlim Never = new(initialState: false, spinCount: 0);
 
@@ -39,7 +28,7 @@ internal static unsafe partial class DeletedFile
     {
         try
         {
-            if (!OperatingSystem.IsLinux() || HasName(file) || !TryLease(file))
+            if (!FileUse.IsExclusive(file, names: 0))
                 return;
             var disk = new DriveInfo(directory);
             for (long length = RandomAccess.GetLength(file) - StepBytes; length > 0; length -= StepBytes)
@@ -48,8 +37,7 @@ internal static unsafe partial class DeletedFile
                 Never.Wait(RestMs(length, disk.AvailableFreeSpace));
             }
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException
-            or EntryPointNotFoundException)
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // Closing frees the rest.
         }
@@ -64,24 +52,4 @@ internal static unsafe partial class DeletedFile
     /// </summary>
     public static int RestMs(long leftBytes, long freeBytes) =>
         freeBytes >= LeastAmpleBytes + (4 * leftBytes) ? LongRestMs : ShortRestMs;
-
-    // Somebody may have made a hard link.
-    private static bool HasName(SafeFileHandle file)
-    {
-        uint* status = stackalloc uint[StatusWords];
-        return Status(file, "", OfHandle, WantsLinks, status) != 0
-            || (status[0] & WantsLinks) == 0
-            || status[LinksWord] != 0;
-    }
-
-    // Linux grants it only if nobody else has the file open: a snapshot may still be sent to another replica. The
-    // default signal of a broken lease would end the process.
-    private static bool TryLease(SafeFileHandle file) =>
-        Control(file, SetSignal, IgnoredSignal) == 0 && Control(file, SetLease, WriteLease) == 0;
-
-    [LibraryImport("libc", EntryPoint = "fcntl")]
-    private static partial int Control(SafeFileHandle file, int command, int argument);
-
-    [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Status(SafeFileHandle file, string path, int flags, uint wanted, uint* status);
 }

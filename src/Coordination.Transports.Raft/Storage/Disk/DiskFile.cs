@@ -3,7 +3,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>An open file. It is written by pwrite, because a memory map would hide errors and their order.</summary>
-internal sealed class DiskFile(SafeFileHandle handle, string path) : IStorageFile
+internal sealed class DiskFile(SafeFileHandle handle, string path, SpareFiles spares) : IStorageFile
 {
     public long Length => RandomAccess.GetLength(handle);
 
@@ -32,11 +32,25 @@ internal sealed class DiskFile(SafeFileHandle handle, string path) : IStorageFil
     {
         try
         {
-            RandomAccess.Write(handle, bytes, offset);
+            WriteOnce(offset, bytes);
+        }
+        catch (StorageException error) when (error.Fault == StorageFault.Full)
+        {
+            spares.DeleteAll();
+            WriteOnce(offset, bytes);
+        }
+    }
+
+    public void EndAt(long length)
+    {
+        try
+        {
+            if (Length > length)
+                RandomAccess.SetLength(handle, length);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw DiskError.Translate(error, path, $"written at offset {offset}");
+            throw DiskError.Translate(error, path, $"shortened to {length} bytes");
         }
     }
 
@@ -46,6 +60,11 @@ internal sealed class DiskFile(SafeFileHandle handle, string path) : IStorageFil
         {
             Posix.SyncData(handle, path);
         }
+        catch (StorageException error) when (error.Fault == StorageFault.Full)
+        {
+            spares.DeleteAll(); // For the next file. A second sync of this one would prove nothing.
+            throw;
+        }
         catch (Exception error) when (error is IOException and not StorageException)
         {
             throw DiskError.Translate(error, path, "synced");
@@ -53,4 +72,16 @@ internal sealed class DiskFile(SafeFileHandle handle, string path) : IStorageFil
     }
 
     public void Dispose() => handle.Dispose();
+
+    private void WriteOnce(long offset, ReadOnlySpan<byte> bytes)
+    {
+        try
+        {
+            RandomAccess.Write(handle, bytes, offset);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw DiskError.Translate(error, path, $"written at offset {offset}");
+        }
+    }
 }

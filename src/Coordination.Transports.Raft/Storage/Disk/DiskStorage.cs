@@ -14,6 +14,11 @@ internal sealed class DiskStorage(string root) : IStorage
 
     private readonly string _root = Path.TrimEndingDirectorySeparator(Path.GetFullPath(root));
 
+    public SpareFiles Spares { get; init; } = new(Path.GetFullPath(root));
+
+    public static SafeFileHandle OpenHandle(string path, FileMode mode) =>
+        File.OpenHandle(path, mode, FileAccess.ReadWrite, Shared);
+
     public string Locate(string name) => name.Length == 0 ? _root : Path.Combine(_root, name);
 
     public void CreateDirectory(string name) => Do(name, "created", static path =>
@@ -22,15 +27,18 @@ internal sealed class DiskStorage(string root) : IStorage
         return true;
     });
 
-    public IStorageFile Create(string name) => Do(name, "created", static path =>
-        new DiskFile(File.OpenHandle(path, FileMode.Create, FileAccess.ReadWrite, Shared), path));
+    public IStorageFile Create(string name) => Do(name, "created", path =>
+        new DiskFile(OpenHandle(path, FileMode.Create), path, Spares));
+
+    public IStorageFile Reuse(string name) =>
+        Spares.TryTake(Locate(name)) is { } file ? new DiskFile(file, Locate(name), Spares) : Create(name);
 
     // It is not checked first whether the file exists: that check also returns false if the disk fails.
-    public IStorageFile? Open(string name) => Do(name, "opened", static path =>
+    public IStorageFile? Open(string name) => Do(name, "opened", path =>
     {
         try
         {
-            return new DiskFile(File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, Shared), path);
+            return new DiskFile(OpenHandle(path, FileMode.Open), path, Spares);
         }
         catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -63,13 +71,24 @@ internal sealed class DiskStorage(string root) : IStorage
         {
             foreach (string name in names)
             {
-                if (held.Count < MostHeld && TryOpen(name) is { } file)
+                SafeFileHandle? file = held.Count < MostHeld ? TryOpen(name) : null;
+                if (file is not null && Spares.TryKeep(Locate(name), file))
+                {
+                    file.Dispose();
+                    continue;
+                }
+
+                if (file is not null)
                     held.Add(file);
                 DeleteUnlessOpen(name);
             }
 
             foreach (string directory in names.Select(name => Path.GetDirectoryName(name) ?? "").Distinct())
+            {
                 SyncDirectory(directory);
+                Spares.Offer(Locate(directory));
+            }
+
             close = file => DeletedFile.Free(file, _root);
         }
         catch (StorageException error) when (error.LacksHandles)
@@ -145,7 +164,7 @@ internal sealed class DiskStorage(string root) : IStorage
     {
         try
         {
-            return File.OpenHandle(Locate(name), FileMode.Open, FileAccess.ReadWrite, Shared);
+            return OpenHandle(Locate(name), FileMode.Open);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -153,7 +172,7 @@ internal sealed class DiskStorage(string root) : IStorage
         }
     }
 
-    private T Do<T>(string name, string done, Func<string, T> action)
+    private T Do<T>(string name, string done, Func<string, T> action, bool isLastTry = false)
     {
         string path = Locate(name);
         try
@@ -162,7 +181,11 @@ internal sealed class DiskStorage(string root) : IStorage
         }
         catch (Exception error) when (error is UnauthorizedAccessException or (IOException and not StorageException))
         {
-            throw DiskError.Translate(error, path, done);
+            StorageException failure = DiskError.Translate(error, path, done);
+            if (failure.Fault != StorageFault.Full || isLastTry)
+                throw failure;
+            Spares.DeleteAll();
+            return Do(name, done, action, isLastTry: true);
         }
     }
 

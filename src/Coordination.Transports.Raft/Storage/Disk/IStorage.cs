@@ -15,6 +15,12 @@ internal interface IStorage
     /// <summary>Creates an empty file. It replaces a file with the same name.</summary>
     IStorageFile Create(string name);
 
+    /// <summary>
+    /// Like <see cref="Create"/>, but the file may have the content of one that <see cref="DeleteWithoutWaiting"/> got.
+    /// The caller overwrites it from its start, and then calls <see cref="IStorageFile.EndAt"/>.
+    /// </summary>
+    IStorageFile Reuse(string name);
+
     /// <summary>Opens a file to read and write. Returns null if it does not exist.</summary>
     IStorageFile? Open(string name);
 
@@ -26,8 +32,9 @@ internal interface IStorage
 
     /// <summary>
     /// Deletes the files that exist, without waiting until their room is free. To free 150 MB takes 30 ms or more.
+    /// The storage may keep some under other names, for <see cref="Reuse"/>.
     /// </summary>
-    void DeleteWithoutWaiting(List<string> names) => names.ForEach(Delete);
+    void DeleteWithoutWaiting(List<string> names);
 
     /// <summary>
     /// The names of the files in a directory, without the directory's own name; empty if the directory does not exist.

@@ -12,6 +12,12 @@ internal interface IStorageFile : IDisposable
     void Write(long offset, ReadOnlySpan<byte> bytes);
 
     /// <summary>
+    /// Removes the old content that a file of <see cref="IStorage.Reuse"/> has after the written bytes. This is durable
+    /// after the next <see cref="Sync"/>.
+    /// </summary>
+    void EndAt(long length);
+
+    /// <summary>
     /// Returns when everything written is durable. After a failure, the content of the disk is unknown. A second call
     /// would prove nothing, because Linux forgets the data that it could not write.
     /// </summary>

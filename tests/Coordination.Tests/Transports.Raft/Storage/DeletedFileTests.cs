@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using System.Runtime.InteropServices;
 using Coordination.Transports.Raft.Storage;
 using Microsoft.Win32.SafeHandles;
 
@@ -9,8 +7,6 @@ namespace Coordination.Tests.Transports.Raft.Storage;
 public sealed class DeletedFileTests : IDisposable
 {
     private const int Length = 10 << 20;
-    private const int SetLease = 1024; // F_SETLEASE
-    private const int WriteLease = 1;  // F_WRLCK
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("coordination-deleted-");
     private readonly string _path;
@@ -22,8 +18,6 @@ public sealed class DeletedFileTests : IDisposable
         _file = File.OpenHandle(_path, FileMode.Create, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete);
         RandomAccess.SetLength(_file, Length);
     }
-
-    private delegate int FileControl(SafeFileHandle file, int command, int argument);
 
     public void Dispose()
     {
@@ -42,7 +36,7 @@ public sealed class DeletedFileTests : IDisposable
         // The same descriptor, which outlives the call.
         DeletedFile.Free(new SafeFileHandle(_file.DangerousGetHandle(), ownsHandle: false), _folder.FullName);
 
-        if (GrantsLeases())
+        if (LinuxFiles.GrantsLeases(_folder))
             Assert.InRange(RandomAccess.GetLength(_file), 1, Length / 2);
         else
             Assert.Equal(Length, RandomAccess.GetLength(_file));
@@ -67,8 +61,7 @@ public sealed class DeletedFileTests : IDisposable
             throw TestPlatform.Needs("Linux"); // Other systems shorten no file.
 
         string link = Path.Combine(_folder.FullName, "link");
-        using Process linking = Process.Start("ln", [_path, link]);
-        await linking.WaitForExitAsync(TestContext.Current.CancellationToken);
+        await LinuxFiles.LinkAsync(_path, link);
         File.Delete(_path);
 
         DeletedFile.Free(_file, _folder.FullName);
@@ -81,15 +74,4 @@ public sealed class DeletedFileTests : IDisposable
     [InlineData(4_000, 10_000, 2), InlineData(4_000, 20_000, 30)]
     public void Room_comes_back_slowly_only_on_a_disk_that_has_plenty(long leftMiB, long freeMiB, int restMs) =>
         Assert.Equal(restMs, DeletedFile.RestMs(leftMiB << 20, freeMiB << 20));
-
-    // Some file systems grant none, and the setting fs.leases-enable turns them off. See fcntl(2).
-    private bool GrantsLeases()
-    {
-        FileControl control = Marshal.GetDelegateForFunctionPointer<FileControl>(
-            NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "fcntl"));
-        string path = Path.Combine(_folder.FullName, "leased");
-        using SafeFileHandle file = File.OpenHandle(path, FileMode.Create, FileAccess.ReadWrite);
-        File.Delete(path); // Now nobody can open it and break the lease, whose signal would end the process.
-        return control(file, SetLease, WriteLease) == 0;
-    }
 }

@@ -27,7 +27,7 @@ public sealed class DiskStorageTests : IDisposable
     }
 
     [Fact]
-    public void Files_that_are_deleted_without_waiting_have_no_names_at_once()
+    public void Files_that_are_deleted_without_waiting_lose_their_names_at_once()
     {
         List<string> names = [.. Enumerable.Range(0, 100).Select(i => $"log/{i}")];
         _storage.CreateDirectory("log");
@@ -35,7 +35,7 @@ public sealed class DiskStorageTests : IDisposable
 
         _storage.DeleteWithoutWaiting(["log/missing", .. names]);
 
-        Assert.Empty(_storage.List("log"));
+        Assert.DoesNotContain(_storage.List("log"), name => Path.GetExtension(name) != SpareFiles.Extension);
     }
 
     [Fact]

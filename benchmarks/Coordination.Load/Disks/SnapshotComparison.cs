@@ -8,10 +8,10 @@ namespace Coordination.Load.Disks;
 
 /// <summary>
 /// Measures what snapshots cost our durable server with a million znodes, under a full load of sets. The server decides
-/// when it takes them. Its throughput while it writes one is compared with that between snapshots. If it leaves little
-/// time between them, the comparison is with a second server. That one has only the znodes of the load, so its
-/// snapshots take almost no time. A bare server shows the pauses that the machine makes. The three take turns, because
-/// the speed of a shared machine drifts.
+/// when it takes them. Under this load they follow each other without a break, but most turns begin without one. The
+/// speed of a shared machine drifts from turn to turn, so each turn is compared with its own time before snapshots. A
+/// second server has only the znodes of the load, and shows all that the large tree costs. A bare server shows the
+/// pauses that the machine makes.
 /// </summary>
 /// <param name="name">The comparison's name.</param>
 /// <param name="share">The least allowed share of the throughput without a snapshot.</param>
@@ -24,9 +24,10 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
     private const string Small = "with a small tree";
     private const string Bare = "bare server";
     private const string Pause = "longest pause of the whole load, ms";
+    private const string Kept = "share of the throughput before snapshots in the same turn";
+    private const int LeastTurns = 3;
 
-    // Shorter breaks are mostly the work of snapshots too: the server deletes the last one, and captures the next.
-    private const double LeastShareOfTime = 0.25;
+    private static readonly TimeSpan ShortestPart = TimeSpan.FromSeconds(0.4);
 
     public string Name => name;
 
@@ -44,6 +45,7 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
         using var bare = new SnapshotPhases(dataDirectory: null);
         using var small = new SnapshotPhases(smallServer.DataDirectory);
         using var large = new SnapshotPhases(largeServer.DataDirectory);
+        List<double> shares = [];
         for (int round = 0; round < context.Rounds; round++)
         {
             var plan = new LoadPlan
@@ -53,6 +55,8 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
                 Measured = context.Measured,
             };
             await RunTurnAsync(context, During, largeServer, plan, large);
+            if (large.Before.Time >= ShortestPart && large.After.Time >= ShortestPart)
+                shares.Add(large.After.Throughput / large.Before.Throughput);
             await RunTurnAsync(context, Small, smallServer, plan, small);
             await RunTurnAsync(context, Bare, bareServer, plan, bare);
         }
@@ -60,7 +64,7 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
         var board = new Scoreboard(name, During);
         Add(board, Bare, bare.Between, context.Report);
         Add(board, Small, small.Between, context.Report);
-        return Judge(context, board, small, large);
+        return Judge(context, board, shares, large);
     }
 
     private static async Task WarmUpAsync(ComparisonContext context, LoadServer server)
@@ -71,30 +75,28 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
             WarmUp = context.FirstWarmUp,
             Measured = TimeSpan.FromSeconds(1),
         };
-        await Generator.PrepareAsync(server.EndPoint, plan);
-        await RawGenerator.RunAsync(server, plan);
+        await Generator.RunAsync(GeneratorKind.Raw, server, plan);
     }
 
-    private bool Judge(ComparisonContext context, Scoreboard board, SnapshotPhases small, SnapshotPhases large)
+    private bool Judge(ComparisonContext context, Scoreboard board, List<double> shares, SnapshotPhases large)
     {
         double writing = large.During.Time / (large.During.Time + large.Between.Time);
         context.Report.Say($"{name}: a snapshot is being written {100 * writing:0} % of the time");
-        if (large.During.Time == TimeSpan.Zero || small.Between.Time == TimeSpan.Zero)
+        if (shares.Count < LeastTurns)
         {
-            context.Report.Say($"{name}: MISSED: the load was too short for a snapshot; raise --seconds");
+            context.Report.Say(
+                $"{name}: MISSED: only {shares.Count} turns began without a snapshot and then had one; "
+                + "try --seconds 8 --rounds 12 --warm-up 0.5");
             return false;
         }
 
         Add(board, During, large.During, context.Report);
-        bool hasBetween = 1 - writing >= LeastShareOfTime;
-        if (hasBetween)
-        {
-            Add(board, Between, large.Between, context.Report);
-            board.ShowShare(Figures.Throughput, Small, context.Report);
-        }
-
+        Add(board, Between, large.Between, context.Report);
+        board.ShowShare(Figures.Throughput, Small, context.Report);
+        context.Report.Say($"{name}: shares of the turns: {string.Join(' ', shares.Select(one => $"{one:0.00}"))}");
+        shares.ForEach(one => board.Add(Kept, During, one));
         board.Add(Pause, During, Math.Max(PauseMs(large.During), PauseMs(large.Between)));
-        return board.Judge(new Bar(Figures.Throughput, share) { With = hasBetween ? Between : Small }, context.Report)
+        return board.Judge(new Bar(Kept, share) { IsAbsolute = true }, context.Report)
             & board.Judge(new Bar(Pause, mostPauseMs, IsMost: true) { IsAbsolute = true }, context.Report);
     }
 
@@ -102,6 +104,7 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
         ComparisonContext context, string contestant, LoadServer server, LoadPlan plan, SnapshotPhases phases)
     {
         await Generator.PrepareAsync(server.EndPoint, plan);
+        phases.BeginTurn();
         LoadResult result = await RawGenerator.RunAsync(server, plan, phases.OnAnswer);
         context.Report.Row($"{name}, {contestant}", $"{GeneratorKind.Raw}", server.Name, result);
         await phases.EndTurnAsync();

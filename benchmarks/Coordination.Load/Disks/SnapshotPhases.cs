@@ -38,6 +38,14 @@ internal sealed class SnapshotPhases : IDisposable
 
     public Phase Between { get; } = new();
 
+    /// <summary>The answers of the present turn before its first snapshot.</summary>
+    public Part Before { get; private set; }
+
+    /// <summary>The answers of the present turn from its first snapshot on.</summary>
+    public Part After { get; private set; }
+
+    public void BeginTurn() => Before = After = default;
+
     /// <summary>Ends a load. Returns when the server is quiet, so that it does not disturb the next one.</summary>
     public async Task EndTurnAsync()
     {
@@ -57,7 +65,13 @@ internal sealed class SnapshotPhases : IDisposable
     /// <summary>Counts an answer in the measured window. Only the generator's thread calls this.</summary>
     public void OnAnswer(long sentAt, long now)
     {
-        _current.Add(now - sentAt, _lastAnswer == 0 ? TimeSpan.Zero : Stopwatch.GetElapsedTime(_lastAnswer, now));
+        TimeSpan pause = _lastAnswer == 0 ? TimeSpan.Zero : Stopwatch.GetElapsedTime(_lastAnswer, now);
+        Phase phase = _current;
+        phase.Add(now - sentAt, pause);
+        if (phase == Between && After.Answers == 0)
+            Before = Before.With(pause);
+        else
+            After = After.With(pause);
         _lastAnswer = now;
     }
 
@@ -93,5 +107,12 @@ internal sealed class SnapshotPhases : IDisposable
             if (pause.Ticks > TimeSpan.TicksPerMillisecond)
                 Pauses.Add(pause);
         }
+    }
+
+    internal readonly record struct Part(long Answers, TimeSpan Time)
+    {
+        public double Throughput => Answers / Time.TotalSeconds;
+
+        public Part With(TimeSpan pause) => new(Answers + 1, Time + pause);
     }
 }

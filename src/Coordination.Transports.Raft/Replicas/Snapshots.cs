@@ -24,6 +24,7 @@ internal sealed class Snapshots(
 
     // Under full load the next snapshot is due while one is still being written. The writing keeps its pace until the
     // log has grown by this multiple of the limit. Then it goes on at full speed, as the log must not grow further.
+    // With 4, writes were about 5 % faster, but a start after a kill took 4.4 s, not 2.4 s.
     private const int PatienceWhileTaking = 2;
 
     private readonly long _endOfStart = restored.LogEnd + 1;

@@ -16,6 +16,9 @@ internal sealed class UserCall<T, R, TOut> : Call, IValueTaskSource<TOut>, IThre
     where T : struct, IRequest<R>
     where R : Response
 {
+    // Shared generic code would box the request for this test at each call.
+    private static readonly bool IsReadRequest = default(T) is IReadRequest<R> or SyncRequest;
+
     private readonly ClientCore _core;
     private readonly T _request;
     private readonly ZPath _path;
@@ -46,7 +49,7 @@ internal sealed class UserCall<T, R, TOut> : Call, IValueTaskSource<TOut>, IThre
             trace.MadeAt = core.Clock.GetTimestamp();
     }
 
-    public override bool IsRead => _request is IReadRequest<R> or SyncRequest;
+    public override bool IsRead => IsReadRequest;
 
     public override bool IsAwaited => !_isDecided;
 

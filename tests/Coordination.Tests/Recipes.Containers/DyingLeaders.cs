@@ -3,7 +3,7 @@ using Coordination.Work;
 
 namespace Coordination.Tests.Recipes.Containers;
 
-/// <summary>Runs a host above three replicas, whose leaders are killed until the faults are stopped.</summary>
+/// <summary>Runs a host above three replicas. Their leaders are killed until the faults are stopped.</summary>
 internal static class DyingLeaders
 {
     /// <param name="longestLife">The longest time before the first kill. It doubles after each.</param>

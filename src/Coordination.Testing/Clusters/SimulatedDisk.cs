@@ -260,7 +260,7 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
             file.Write(offset, bytes);
         }
 
-        public void EndAt(long length)
+        public void Truncate(long length)
         {
             if (file.Length <= length)
                 return;

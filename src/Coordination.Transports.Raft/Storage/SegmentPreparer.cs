@@ -78,7 +78,7 @@ internal sealed class SegmentPreparer(DataDirectory directory) : IThreadPoolWork
         IStorageFile file = _file ?? throw new InvalidOperationException("No segment was required.");
         header.Write(image);
         file.Write(0, image);
-        file.EndAt(_filled);
+        file.Truncate(_filled);
         if (!PlantedBugs.IsOn(PlantedStorageBugs.StartsUnsynced))
             file.Sync();
         Storage.Rename(Name, header.Name);

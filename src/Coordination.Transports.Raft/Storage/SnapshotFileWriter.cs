@@ -58,7 +58,7 @@ internal sealed class SnapshotFileWriter(
     /// <summary>Gives the file its final name. Returns when the tree is durable under this name.</summary>
     public void Commit()
     {
-        _file.EndAt(Length);
+        _file.Truncate(Length);
         if (!PlantedBugs.IsOn(PlantedStorageBugs.NamesUnsynced))
             Sync();
         storage.Rename(unfinishedName, name);

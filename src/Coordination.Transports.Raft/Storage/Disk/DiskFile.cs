@@ -41,7 +41,7 @@ internal sealed class DiskFile(SafeFileHandle handle, string path, SpareFiles sp
         }
     }
 
-    public void EndAt(long length)
+    public void Truncate(long length)
     {
         try
         {

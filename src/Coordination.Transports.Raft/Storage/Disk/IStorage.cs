@@ -17,7 +17,7 @@ internal interface IStorage
 
     /// <summary>
     /// Like <see cref="Create"/>, but the file may have the content of one that <see cref="DeleteWithoutWaiting"/> got.
-    /// The caller overwrites it from its start, and then calls <see cref="IStorageFile.EndAt"/>.
+    /// The caller overwrites it from its start, and then calls <see cref="IStorageFile.Truncate"/>.
     /// </summary>
     IStorageFile Reuse(string name);
 

@@ -15,7 +15,7 @@ internal interface IStorageFile : IDisposable
     /// Removes the old content that a file of <see cref="IStorage.Reuse"/> has after the written bytes. This is durable
     /// after the next <see cref="Sync"/>.
     /// </summary>
-    void EndAt(long length);
+    void Truncate(long length);
 
     /// <summary>
     /// Returns when everything written is durable. After a failure, the content of the disk is unknown. A second call

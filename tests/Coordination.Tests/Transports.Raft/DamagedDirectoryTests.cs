@@ -2,6 +2,7 @@ using Coordination.Testing;
 using Coordination.Tests.Ensemble;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Storage;
 
 namespace Coordination.Tests.Transports.Raft;
 
@@ -75,7 +76,7 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
             .. Directory.GetFiles(Sound, "*", SearchOption.AllDirectories)
                 .Select(file => Path.GetRelativePath(Sound, file))
                 .Where(static name => Path.GetFileName(name) is not ("lock" or "next"))
-                .Where(static name => Path.GetExtension(name) != ".spare")
+                .Where(static name => Path.GetExtension(name) != SpareFiles.Extension)
                 .Order(StringComparer.Ordinal),
         ];
         for (int i = 0; i < names.Length * TestScale.Factor; i++)

@@ -32,10 +32,12 @@ public sealed class DiskStorageTests : IDisposable
         List<string> names = [.. Enumerable.Range(0, 100).Select(i => $"log/{i}")];
         _storage.CreateDirectory("log");
         names.ForEach(name => _storage.Create(name).Dispose());
+        string root = _storage.Locate("");
+        var keepingNone = new DiskStorage(root) { Spares = new SpareFiles(root) { LeastFreeBytes = 1L << 60 } };
 
-        _storage.DeleteWithoutWaiting(["log/missing", .. names]);
+        keepingNone.DeleteWithoutWaiting(["log/missing", .. names]);
 
-        Assert.DoesNotContain(_storage.List("log"), name => Path.GetExtension(name) != SpareFiles.Extension);
+        Assert.Empty(_storage.List("log"));
     }
 
     [Fact]

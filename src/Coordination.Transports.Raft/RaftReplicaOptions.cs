@@ -189,4 +189,7 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// The scheduler that applies commands; null for the scheduler of the clock. Simulations slow it down.
     /// </summary>
     internal IWorkScheduler? AppliesOn { get; set; }
+
+    /// <summary>The checks of a simulation; null in production.</summary>
+    internal IReplicaObserver? Observer { get; set; }
 }

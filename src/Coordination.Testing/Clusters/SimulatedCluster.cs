@@ -47,7 +47,9 @@ internal sealed class SimulatedCluster : IServers
             && message is PeerMessage.Core { Message: AppendRequest { Entries.IsEmpty: false } };
         byte[] ids = [.. Enumerable.Range(1, replicas).Select(id => (byte)id)];
         Members = replicas == 1 ? [] : [.. ids.Select(id => new RaftPeer(id, $"replica{id}:1"))];
+        Audit = new ClusterAudit(simulation.Fail);
         _replicas = [.. ids.Select(id => new SimulatedReplica(this, id, simulation.Random.Fork($"replica {id}")))];
+        Network.Sent = OnSent;
         if (mix.ReplacementsPerMinute > 0 && replicas > 2)
         {
             _replacements = new MemberReplacements(
@@ -77,6 +79,8 @@ internal sealed class SimulatedCluster : IServers
     public int SegmentBytes { get; }
 
     public SimulatedNetwork Network { get; }
+
+    public ClusterAudit Audit { get; }
 
     /// <summary>All replicas; none if there is only one.</summary>
     public IReadOnlyList<RaftPeer> Members { get; }
@@ -132,4 +136,10 @@ internal sealed class SimulatedCluster : IServers
     public TimeSpan DrawLatency(SeededRandom random) => random.Chance(Mix.SlowMessage / MessagesPerRequest)
         ? random.NextTime(Mix.MaxLatency, Mix.MaxSlowLatency)
         : random.NextTime(Mix.MinLatency, Mix.MaxLatency);
+
+    private void OnSent(byte from, byte to, PeerMessage message)
+    {
+        if (message is PeerMessage.Core core)
+            _replicas[from - 1].Audit.OnSent(to, core.Message);
+    }
 }

@@ -133,6 +133,19 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
         return new Holder(this);
     }
 
+    /// <summary>Returns a segment of the log whose name or bytes a power cut may lose; null if there is none.</summary>
+    public string? FindUnsyncedSegment()
+    {
+        foreach ((string name, SimulatedFile file) in _files)
+        {
+            if (name.EndsWith(SegmentName.Extension, StringComparison.Ordinal)
+                && !(file.IsSynced && _durable.GetValueOrDefault(name) == file))
+                return name;
+        }
+
+        return null;
+    }
+
     /// <summary>Removes the planned fault. There is free space again, and files can be written.</summary>
     public void Spare() => (Plan, _isFull, _isReadOnly) = (default, false, false);
 

@@ -14,6 +14,9 @@ internal sealed class SimulatedFile(byte[] content)
 
     public int Length => _memory.Length;
 
+    /// <summary>Whether a power cut would keep all written bytes.</summary>
+    public bool IsSynced => _unsynced.Count == 0;
+
     /// <summary>Whether every read reports a device error, as for a worn-out sector.</summary>
     public bool IsUnreadable { get; set; }
 

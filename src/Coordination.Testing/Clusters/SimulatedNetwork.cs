@@ -28,6 +28,9 @@ internal sealed class SimulatedNetwork(Simulation simulation)
     /// <summary>Returns whether a single message to a replica is lost.</summary>
     public Func<byte, PeerMessage, bool> Loses { get; set; } = static (_, _) => false;
 
+    /// <summary>Called with the sender, the receiver and the content of each message, even if it is lost.</summary>
+    public Action<byte, byte, PeerMessage>? Sent { get; set; }
+
     /// <summary>Connects a replica. It replaces the one that had its number.</summary>
     /// <param name="id">The number.</param>
     /// <param name="time">The clock of its process; null for the test's.</param>
@@ -141,6 +144,7 @@ internal sealed class SimulatedNetwork(Simulation simulation)
 
         public void Send(byte peer, PeerMessage message)
         {
+            network.Sent?.Invoke(id, peer, message);
             Member member = default;
             _members?.TryFind(peer, out member);
             Answer(new ReplicaIdentity(peer, member.Incarnation, default), message);

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Coordination.Ensemble;
 using Coordination.Transports;
 using Coordination.Transports.Raft;
@@ -32,12 +33,14 @@ internal sealed class SimulatedReplica : ITransport
     public SimulatedReplica(SimulatedCluster cluster, byte id, SeededRandom random)
     {
         (_cluster, Id, _random) = (cluster, id, random);
-        _disk = NewDisk();
+        PutInDisk();
         Process = cluster.Simulation.AddProcess($"replica{id}");
         Start();
     }
 
     public byte Id { get; }
+
+    public ReplicaAudit Audit { get; private set; }
 
     /// <summary>The address for other replicas.</summary>
     public string Address => _cluster.Members[Id - 1].Address;
@@ -105,6 +108,7 @@ internal sealed class SimulatedReplica : ITransport
     public void Damage()
     {
         _disk.Damage();
+        Audit.Forgive();
         Process.Crash();
     }
 
@@ -112,7 +116,7 @@ internal sealed class SimulatedReplica : ITransport
     public void ReplaceDisk()
     {
         Process.Crash();
-        _disk = NewDisk();
+        PutInDisk();
     }
 
     /// <summary>
@@ -199,11 +203,15 @@ internal sealed class SimulatedReplica : ITransport
         }
     }
 
-    private SimulatedDisk NewDisk() =>
-        new(_random.Fork(_disks++ == 0 ? "disk" : $"disk {_disks}"))
+    [MemberNotNull(nameof(_disk), nameof(Audit))]
+    private void PutInDisk()
+    {
+        _disk = new SimulatedDisk(_random.Fork(_disks++ == 0 ? "disk" : $"disk {_disks}"))
         {
             Stopped = () => Process.Crash(),
         };
+        Audit = new ReplicaAudit(Id, _disk, _cluster.Audit);
+    }
 
     private void Start()
     {
@@ -217,6 +225,7 @@ internal sealed class SimulatedReplica : ITransport
         options.Replica = Id;
         options.Peers = _cluster.Members;
         options.Snapshots = _cluster.Snapshots;
+        options.Observer = Audit;
         options.Applied = DrawWorkPerCommand(process.TimeProvider, random.Fork("applying"));
         options.AppliesOn = DrawApplierQueue(process.TimeProvider);
         if (options.AppliesOn is not null)

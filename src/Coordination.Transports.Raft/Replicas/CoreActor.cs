@@ -252,6 +252,7 @@ internal sealed class CoreActor(
 
     private void Route(RaftOutput output)
     {
+        parts.Observer?.OnOutput(output);
         switch (output)
         {
             case RaftOutput.Append append:

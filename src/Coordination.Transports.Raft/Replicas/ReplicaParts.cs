@@ -7,6 +7,8 @@ internal sealed class ReplicaParts
 {
     public required IPeers Peers { get; init; }
 
+    public IReplicaObserver? Observer { get; init; }
+
     public CoreActor Core { get; set; } = null!; // Not null once the parts begin, like those below.
 
     public WriterActor Writer { get; set; } = null!;

@@ -256,6 +256,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             Log.Torn(_logger, warning);
         RestoredTree restored = RestoredTree.Load(_directory, recovered, LeaveOut, newest, told);
         RaftCore core = FirstCore.Create(_options, _directory.Identity, restored, recovered, _random);
+        _options.Observer?.OnStarted(core);
         _exchanges.Begin(restored.Header.Position.Index);
         CompareWithOptions(core.Members, isNew: told is not null);
         var levels = new FeatureLevels(_options.Replica, _options.FeatureLevel);
@@ -265,7 +266,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         TimeProvider time = _options.TimeProvider;
         SnapshotFiles files = _directory.Snapshots;
         IWorkScheduler disk = _directory.Options.Scheduler ?? _scheduler;
-        var parts = new ReplicaParts { Peers = _peers };
+        var parts = new ReplicaParts { Peers = _peers, Observer = _options.Observer };
         parts.Taker = new SnapshotTaker(files, OnSnapshot, time, _logger, disk, Fail)
         {
             LastZxid = restored.Header.Position.Index == 0 ? -1 : restored.Tree.LastZxid.Value,

@@ -73,6 +73,7 @@ internal sealed class WriterActor(
     {
         if (append is null)
             return;
+        parts.Observer?.OnWritten(append);
         foreach (RaftOutput.Send send in append.ThenSend.Span)
             parts.Peers.Send(send.Peer, new PeerMessage.Core(send.Message));
     }

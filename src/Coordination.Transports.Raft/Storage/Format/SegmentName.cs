@@ -9,7 +9,7 @@ internal static class SegmentName
 {
     public const string Directory = "log";
 
-    private const string Extension = ".log";
+    public const string Extension = ".log";
 
     public static string Of(long firstBatch) => $"{Directory}/{firstBatch:x16}{Extension}";
 

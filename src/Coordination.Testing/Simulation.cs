@@ -301,6 +301,8 @@ public sealed class Simulation
     /// <summary>Whether a schedule names all faults of the run, so that its seed draws none.</summary>
     internal bool HasSchedule => _options.Schedule is not null;
 
+    internal bool AuditsReplicas => _options.AuditsReplicas;
+
     /// <summary>
     /// The clock of all faults. Its process has no other items, so a fault more or less changes nothing else.
     /// </summary>

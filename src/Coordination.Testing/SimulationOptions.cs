@@ -66,6 +66,9 @@ public sealed class SimulationOptions
     /// <summary>Whether only the outcome of the run matters: nobody reads its story.</summary>
     internal bool IsTrial { get; set; }
 
+    /// <summary>Whether a <see cref="ClusterAudit"/> ends the run. Tests of the other checkers turn it off.</summary>
+    internal bool AuditsReplicas { get; set; } = true;
+
     /// <summary>Returns changed options, and leaves these as they are.</summary>
     internal SimulationOptions With(Action<SimulationOptions> change)
     {

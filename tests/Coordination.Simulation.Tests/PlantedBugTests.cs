@@ -99,6 +99,7 @@ public sealed class PlantedBugTests(ITestOutputHelper output)
     {
         options.ShrinkingRuns = 0;
         options.PageFolder = "";
+        options.AuditsReplicas = false; // It would end the run before a client can notice the bug.
         return options;
     }
 }

@@ -47,7 +47,7 @@ internal sealed class SimulatedCluster : IServers
             && message is PeerMessage.Core { Message: AppendRequest { Entries.IsEmpty: false } };
         byte[] ids = [.. Enumerable.Range(1, replicas).Select(id => (byte)id)];
         Members = replicas == 1 ? [] : [.. ids.Select(id => new RaftPeer(id, $"replica{id}:1"))];
-        Audit = new ClusterAudit(simulation.Fail);
+        Audit = new ClusterAudit(simulation.AuditsReplicas ? simulation.Fail : static _ => { });
         _replicas = [.. ids.Select(id => new SimulatedReplica(this, id, simulation.Random.Fork($"replica {id}")))];
         Network.Sent = OnSent;
         if (mix.ReplacementsPerMinute > 0 && replicas > 2)

@@ -172,7 +172,7 @@ public sealed class Simulation
         ArgumentOutOfRangeException.ThrowIfGreaterThan(replicas, 7);
         DrawMix(faults);
         return Serve(new SimulatedCluster(
-            this, replicas, _faults, _mix, new OrderedCommands(Remember), configure));
+            this, replicas, _faults, _mix, new OrderedCommands(Remember), configure, _options.AuditsReplicas));
     }
 
     /// <summary>Starts a process that runs a body. The body begins when the caller next awaits something.</summary>
@@ -300,8 +300,6 @@ public sealed class Simulation
 
     /// <summary>Whether a schedule names all faults of the run, so that its seed draws none.</summary>
     internal bool HasSchedule => _options.Schedule is not null;
-
-    internal bool AuditsReplicas => _options.AuditsReplicas;
 
     /// <summary>
     /// The clock of all faults. Its process has no other items, so a fault more or less changes nothing else.

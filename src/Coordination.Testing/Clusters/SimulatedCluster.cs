@@ -28,7 +28,8 @@ internal sealed class SimulatedCluster : IServers
         SimulationFaults faults,
         Faults mix,
         OrderedCommands ordered,
-        Action<RaftReplicaOptions>? configure)
+        Action<RaftReplicaOptions>? configure,
+        bool isAudited)
     {
         (Simulation, Faults, Mix, Ordered, Configure) = (simulation, faults, mix, ordered, configure);
         SeededRandom random = simulation.Random.Fork("cluster");
@@ -47,7 +48,7 @@ internal sealed class SimulatedCluster : IServers
             && message is PeerMessage.Core { Message: AppendRequest { Entries.IsEmpty: false } };
         byte[] ids = [.. Enumerable.Range(1, replicas).Select(id => (byte)id)];
         Members = replicas == 1 ? [] : [.. ids.Select(id => new RaftPeer(id, $"replica{id}:1"))];
-        Audit = new ClusterAudit(simulation.AuditsReplicas ? simulation.Fail : static _ => { });
+        Audit = new ClusterAudit(isAudited ? simulation.Fail : static _ => { });
         _replicas = [.. ids.Select(id => new SimulatedReplica(this, id, simulation.Random.Fork($"replica {id}")))];
         Network.Sent = OnSent;
         if (mix.ReplacementsPerMinute > 0 && replicas > 2)

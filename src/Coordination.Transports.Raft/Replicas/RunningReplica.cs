@@ -300,6 +300,13 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         _parts = parts;
 
         Commands.Core = parts.Core;
+        ShowInEnsemble(parts);
+        _switch.Target = new PeerInbox(parts, _silent, _roster, levels, OnRemoved, Fail);
+        return parts;
+    }
+
+    private void ShowInEnsemble(ReplicaParts parts)
+    {
         Ensemble.ReplicaFigures = parts.Core.Figures;
         Ensemble.Members = () => Members is { } members ? ConfigText.Write(members) : default;
         Ensemble.IsOnlyMember = () => Members?.Members.Length == 1;
@@ -308,8 +315,6 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             _directory.Storage.Locate(SegmentName.Directory),
             parts.Writer.Writes,
             () => parts.Taker.LastZxid);
-        _switch.Target = new PeerInbox(parts, _silent, _roster, levels, OnRemoved, Fail);
-        return parts;
     }
 
     private void LeaveOut(string fault)

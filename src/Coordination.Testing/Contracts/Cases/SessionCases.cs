@@ -80,7 +80,9 @@ internal static class SessionCases
 
         await EndSessionAsync(c, other);
 
-        Expect.True(before.Lost.IsCancellationRequested && !before.IsValid);
+        Expect.True(!before.IsValid);
+        // Another thread cancels the token, and the next session does not wait for it.
+        await c.WaitUntilAsync(() => Task.FromResult(before.Lost.IsCancellationRequested), "the token is cancelled");
         Expect.True(other.Session.IsValid);
         Expect.Equal(null, await other.ExistsAsync(c.Root / "e"));
     }

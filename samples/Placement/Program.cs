@@ -31,8 +31,7 @@ Console.WriteLine($"--- {Racks * HostsPerRack} hosts start, each with two device
 for (int host = 0; host < Racks * HostsPerRack; host++)
     await cluster.StartHostAsync(host, host / HostsPerRack, atMost.Token);
 await using PlacementFollower follower = await placement.FollowAsync(atMost.Token);
-await follower.WaitForAsync(now => now.UpDevices.Count() == now.Map.Devices.Count, atMost.Token);
-Console.Write(PlacementText.Tree(follower.Current));
+Console.Write(PlacementText.Tree(await follower.WaitForAsync(AllServe, atMost.Token)));
 
 Console.WriteLine($"\n--- {Objects} objects are stored");
 var store = new ObjectStore(follower, cluster);
@@ -57,8 +56,7 @@ CheckAll("Then", replicas: 3);
 Console.WriteLine("\n--- rack 3 comes back, empty");
 for (int host = 3 * HostsPerRack; host < Racks * HostsPerRack; host++)
     await cluster.StartHostAsync(host, rack: 3, atMost.Token);
-await follower.WaitForAsync(
-    now => now.Map.Devices.All(device => now.IsUp(device) && now.Map.StatusOf(device).IsIn), atMost.Token);
+await follower.WaitForAsync(AllServe, atMost.Token);
 CheckAll("Before anything has moved");
 Console.WriteLine($"It is in again: {store.MoveData()} replicas are copied back.");
 CheckAll("Then", replicas: 3);
@@ -75,7 +73,7 @@ Console.WriteLine($"With all others kept in place {proposal.Movement}.");
 await cluster.StartHostAsync(12, rack: 0, atMost.Token);
 await cluster.StartHostAsync(13, rack: 1, atMost.Token);
 int version = await placement.ApplyAsync(proposal, atMost.Token);
-await follower.WaitForAsync(now => now.Version >= version && now.UpDevices.Count() == 28, atMost.Token);
+await follower.WaitForAsync(now => now.Version >= version && AllServe(now), atMost.Token);
 CheckAll($"With version {version} of the map, before anything has moved");
 Console.WriteLine($"{store.MoveData()} replicas of objects are copied.");
 CheckAll("Then", replicas: 3);
@@ -84,6 +82,10 @@ Console.Write(PlacementText.Load(DeviceLoads.Of(follower.Current.Map)));
 bool isDone = store.Lost == 0 && proposal.Movement.Ratio <= MostOverLeast;
 Console.WriteLine(isDone ? "\nDone." : $"\n{store.Lost} objects were lost, or too much moved.");
 return isDone ? 0 : 1;
+
+// Up is not enough: a device that starts later than the grace is out, and comes in a moment after it is up.
+static bool AllServe(PlacementSnapshot now) =>
+    now.Map.Devices.All(device => now.IsUp(device) && now.Map.StatusOf(device).IsIn);
 
 void AddHosts(BucketContents rack, int number)
 {

@@ -8,6 +8,9 @@ internal sealed class EnsembleCounters
 {
     public long Reads { get; set; }
 
+    /// <summary>The heartbeats among <see cref="Reads"/>.</summary>
+    public long Pings { get; set; }
+
     public long Commands { get; set; }
 
     public long Events { get; set; }

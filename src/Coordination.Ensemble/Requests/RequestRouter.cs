@@ -26,6 +26,8 @@ internal static class RequestRouter
 
         ServingState state = connection.State;
         state.Counters.Reads++;
+        if (typeof(T) == typeof(PingRequest))
+            state.Counters.Pings++;
         ErrorCode code = Read(connection, request, out Response? body);
         if (code == ErrorCode.MarshallingError)
             body ??= LongAnswer.Refuse(connection, request);

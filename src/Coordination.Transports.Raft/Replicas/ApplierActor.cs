@@ -117,7 +117,7 @@ internal sealed class ApplierActor(
                 case ApplierMessage.TakeSnapshot:
                     snapshots.TakeAtOnce();
                     break;
-                case ApplierMessage.SnapshotWritten:
+                case ApplierMessage.SnapshotMayBeDue:
                     snapshots.TakeIfDue();
                     break;
                 case ApplierMessage.Install install:

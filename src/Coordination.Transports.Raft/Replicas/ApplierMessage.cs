@@ -42,14 +42,14 @@ internal abstract record ApplierMessage
         public static TakeSnapshot Instance { get; } = new();
     }
 
-    /// <summary>The last snapshot is on the disk. Another one can be taken.</summary>
-    public sealed record SnapshotWritten : ApplierMessage
+    /// <summary>The last snapshot is on the disk, or a <see cref="Lull"/> has begun. Another may be due.</summary>
+    public sealed record SnapshotMayBeDue : ApplierMessage
     {
-        private SnapshotWritten()
+        private SnapshotMayBeDue()
         {
         }
 
-        public static SnapshotWritten Instance { get; } = new();
+        public static SnapshotMayBeDue Instance { get; } = new();
     }
 
     /// <summary>A tick of the clock.</summary>

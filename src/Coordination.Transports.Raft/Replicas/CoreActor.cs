@@ -112,7 +112,7 @@ internal sealed class CoreActor(
         if (input is RaftInput.Tick)
             Tick();
         else if (input is RaftInput.SnapshotReady)
-            parts.Applier.Post(ApplierMessage.SnapshotWritten.Instance);
+            parts.Applier.Post(ApplierMessage.SnapshotMayBeDue.Instance);
     }
 
     private void Lose(byte peer)

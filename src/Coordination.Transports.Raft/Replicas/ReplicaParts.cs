@@ -23,6 +23,14 @@ internal sealed class ReplicaParts
 
     public ReplicaWatch Watch { get; set; } = null!;
 
+    /// <summary>Notes that a <see cref="Lull"/> begins or ends.</summary>
+    public void OnLull(bool isOn)
+    {
+        Taker.IsInLull = isOn;
+        if (isOn)
+            Applier.Post(ApplierMessage.SnapshotMayBeDue.Instance);
+    }
+
     /// <summary>Stops all parts. They begin no further messages.</summary>
     public void Stop()
     {

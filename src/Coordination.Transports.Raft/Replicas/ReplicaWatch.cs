@@ -36,6 +36,9 @@ internal sealed partial class ReplicaWatch(
     private long _losses; // How often in a row it has lost that one soon.
     private long _looked; // The time of all looks, in ticks of TimeSpan.
 
+    /// <summary>Whether entries waited for the disk at the last look.</summary>
+    public bool WaitsForDisk => _awaitedAfter >= 0;
+
     /// <summary>Logs a change of the leader, unless it repeats itself. Call it on the applier's thread.</summary>
     public void OnLed(ApplierMessage.Led led)
     {

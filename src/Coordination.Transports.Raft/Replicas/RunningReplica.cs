@@ -336,6 +336,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     {
         var tick = new CoreMessage(RaftInput.Tick.Instance);
         TimeSpan interval = IsAlone ? ReplicaWatch.IntervalAlone : _options.Tick;
+        Lull? lull = IsAlone && _options.Snapshots.ShareInLull is not null
+            ? new Lull(Ensemble.Counters, parts.OnLull) : null;
         _ticks = _options.TimeProvider.CreateOwnTimer(OnTick, null, IsAlone ? interval : TimeSpan.Zero, interval);
         if (IsAlone)
             parts.Core.Post(tick);
@@ -345,6 +347,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             if (!IsAlone)
                 parts.Core.Post(tick);
             parts.Watch.Look(interval);
+            lull?.Look(interval, parts.Watch.WaitsForDisk);
             if (_log?.Breakage is { } breakage)
                 Fail(breakage); // Without writes, the writer would never notice it.
         }

@@ -12,7 +12,15 @@ internal sealed class SnapshotPace(TimeProvider time)
     private static readonly TimeSpan LongestRest = TimeSpan.FromMilliseconds(50);
 
     private readonly ManualResetEventSlim _hurry = new(initialState: false, spinCount: 0);
+    private volatile bool _isInLull;
     private long _workingSince;
+
+    /// <summary>Whether there is no client to rest for: see <see cref="Lull"/>. Any thread may set this.</summary>
+    public bool IsInLull
+    {
+        get => _isInLull;
+        set => _isInLull = value;
+    }
 
     /// <summary>Whether there are no rests. Any thread may set this, which also ends the present rest.</summary>
     public bool IsHurried
@@ -28,7 +36,7 @@ internal sealed class SnapshotPace(TimeProvider time)
     }
 
     /// <summary>The length of the rest that the work since the last one has earned.</summary>
-    public TimeSpan Due => IsHurried
+    public TimeSpan Due => IsHurried || IsInLull
         ? TimeSpan.Zero
         : TimeSpan.FromTicks(Math.Min(RestPerWork * time.GetElapsedTime(_workingSince).Ticks, LongestRest.Ticks));
 

@@ -29,12 +29,18 @@ internal sealed record SnapshotPolicy(
     /// <summary>
     /// The policy of a replica. The log of a large tree grows to half of the tree before the next snapshot. So
     /// snapshots cost each write the same, however large the tree is (Raft thesis §5.1.3). A longer log would delay the
-    /// start.
+    /// start. In a <see cref="Lull"/>, a tenth of the tree is enough, but not fewer than <see cref="Entries"/>.
     /// </summary>
-    public static SnapshotPolicy Production { get; } = new() { ShareOfTree = 0.5 };
+    public static SnapshotPolicy Production { get; } = new() { ShareOfTree = 0.5, ShareInLull = 0.1 };
 
     /// <summary>The least size of the new entries before a snapshot, as a share of the tree.</summary>
     public double ShareOfTree { get; init; }
+
+    /// <summary>The same for the number of new entries in a <see cref="Lull"/>; null to look for none.</summary>
+    public double? ShareInLull { get; init; }
+
+    /// <summary>The number of new entries after which a lull is used. <see cref="For"/> sets it.</summary>
+    public long EntriesInLull { get; private init; }
 
     /// <inheritdoc cref="RaftConfig.MostBytesKeptForMembers" />
     public long BytesKeptForMembers { get; init; } = RaftConfig.DefaultBytesKeptForMembers;
@@ -45,9 +51,11 @@ internal sealed record SnapshotPolicy(
     public SnapshotPolicy For(int znodes, long bytes)
     {
         long snapshotBytes = bytes + ((long)StatBytes * znodes);
+        long size = Math.Max(znodes, snapshotBytes / BytesPerZnode);
         return this with
         {
-            Entries = Math.Max(Entries, (long)(ShareOfTree * Math.Max(znodes, snapshotBytes / BytesPerZnode))),
+            Entries = Math.Max(Entries, (long)(ShareOfTree * size)),
+            EntriesInLull = Math.Max(Entries, (long)((ShareInLull ?? ShareOfTree) * size)),
             Bytes = Math.Max(Bytes, (long)(ShareOfTree * snapshotBytes)),
         };
     }

@@ -33,6 +33,16 @@ internal sealed partial class SnapshotTaker(
     /// <summary>Whether a snapshot is being written.</summary>
     public bool IsTaking => _isTaking;
 
+    /// <summary>Whether the last snapshot has lacked room or a file handle.</summary>
+    public bool HasMissed => Volatile.Read(ref _missed) > 0;
+
+    /// <inheritdoc cref="SnapshotPace.IsInLull"/>
+    public bool IsInLull
+    {
+        get => _pace.IsInLull;
+        set => _pace.IsInLull = value;
+    }
+
     /// <summary>The last zxid in the newest snapshot; -1 if there is none.</summary>
     public long LastZxid
     {

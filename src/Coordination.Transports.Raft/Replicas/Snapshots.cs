@@ -60,7 +60,7 @@ internal sealed class Snapshots(
     public void TakeIfDue()
     {
         double share = Applied.Index <= _endOfStart ? PatienceAtStart * _share : _share;
-        if (!HasGrownBy(share))
+        if (!HasGrownBy(share) && !IsDueInLull())
             return;
         if (!parts.Taker.IsTaking)
             Take();
@@ -88,6 +88,10 @@ internal sealed class Snapshots(
     }
 
     private bool HasGrownBy(double share) => _entries >= _limits.Entries * share || _bytes >= _limits.Bytes * share;
+
+    // Not after a missed snapshot: more attempts would end a replica on a full disk sooner.
+    private bool IsDueInLull() => parts.Taker is { IsInLull: true, HasMissed: false }
+        && Applied.Index >= _endOfStart && _entries >= _limits.EntriesInLull;
 
     /// <summary>Takes a snapshot of the present state, unless there is no state yet or one is being written.</summary>
     private void Take()

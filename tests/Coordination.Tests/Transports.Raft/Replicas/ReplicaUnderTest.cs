@@ -31,6 +31,9 @@ internal sealed class ReplicaUnderTest(Simulation simulation, byte id = 1, TimeP
     /// <summary>See <see cref="SnapshotPolicy.ShareOfTree"/>.</summary>
     public double ShareOfTree { get; init; }
 
+    /// <summary>See <see cref="SnapshotPolicy.ShareInLull"/>.</summary>
+    public double? ShareInLull { get; init; }
+
     /// <summary>The size of a file of its log.</summary>
     public int SegmentBytes { get; init; } = StorageWorld.SegmentBytes;
 
@@ -77,6 +80,7 @@ internal sealed class ReplicaUnderTest(Simulation simulation, byte id = 1, TimeP
             Snapshots = new SnapshotPolicy(Entries: 40, EntriesKept: 10, EntriesPerDigest: EntriesPerDigest)
             {
                 ShareOfTree = ShareOfTree,
+                ShareInLull = ShareInLull,
             },
         };
         Configure?.Invoke(options);

@@ -21,6 +21,20 @@ public sealed class SnapshotPaceTests
     }
 
     [Fact]
+    public void There_are_no_rests_while_a_lull_lasts()
+    {
+        var time = new FakeTimeProvider();
+        var pace = new SnapshotPace(time) { IsInLull = true };
+
+        pace.Begin();
+        time.Advance(TimeSpan.FromMilliseconds(1));
+        TimeSpan inLull = pace.Due;
+        pace.IsInLull = false;
+
+        Assert.Equal((TimeSpan.Zero, TimeSpan.FromMilliseconds(7)), (inLull, pace.Due));
+    }
+
+    [Fact]
     public void A_snapshot_that_is_waited_for_has_no_rests_and_the_next_one_has()
     {
         var time = new FakeTimeProvider();

@@ -82,6 +82,9 @@ public sealed class ZnodeTree
     /// <summary>All sessions, in no particular order.</summary>
     public IEnumerable<SessionRecord> Sessions => _state.Sessions.All.Select(session => session.Record);
 
+    /// <inheritdoc cref="Znodes.LookAhead" />
+    internal LookAhead LookAhead => _state.Store.LookAhead;
+
     /// <summary>Finds a session. Returns false if it does not exist.</summary>
     public bool TryGetSession(SessionId id, [NotNullWhen(true)] out SessionRecord? session)
     {

@@ -1,4 +1,5 @@
 using Coordination.Ensemble.Connections;
+using Coordination.Ensemble.Requests;
 using Coordination.Internal;
 using Coordination.Protocol;
 using Coordination.Requests;
@@ -18,6 +19,7 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
     private Queue<PendingAnswer>? _pending;
 
     private long _bytes; // Of the unanswered requests.
+    private int _framesAhead; // Received frames whose paths the ensemble was told.
     private Zxid _toldZxid; // Of the last answer; none before the first.
     private ConnectionCounters _counters = new();
     private bool _knowsReadOnlyFlag;
@@ -80,12 +82,20 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
     /// </summary>
     public int AnswerPlain(EnsembleConnection connection, ReceiveBuffer received, long receivedAt)
     {
+        if (_framesAhead == 0 && ComingRequests.AreWanted(connection.State))
+            _framesAhead = ComingFrames.Tell(connection.State, received.Waiting, Dialect);
+
         var gets = new PlainGets(received, this, sends, server.Options.HighWaterBytes);
-        int answered = connection.AnswerGets(ref gets);
-        if (answered > 0)
-            return answered;
-        var writes = new PlainWrites(connection, received, this, server.Limits, receivedAt);
-        return connection.ExecuteWrites(ref writes);
+        int taken = connection.AnswerGets(ref gets);
+        if (taken == 0)
+        {
+            var writes = new PlainWrites(connection, received, this, server.Limits, receivedAt);
+            taken = connection.ExecuteWrites(ref writes);
+        }
+
+        // If none was taken, the next frame takes the way of all requests.
+        _framesAhead = Math.Max(0, _framesAhead - Math.Max(1, taken));
+        return taken;
     }
 
     /// <summary>Writes the answer to a get, while no earlier request is unanswered.</summary>

@@ -63,6 +63,19 @@ internal struct ChildSlots
         return 0;
     }
 
+    /// <summary>Reads where a search begins, for <see cref="LookAhead"/>. The result has no meaning.</summary>
+    public readonly int Touch(ulong pathHash) => (int)_entries[Home((uint)(pathHash >> 32), _capacity)];
+
+    /// <summary>Returns the slot of a child that very likely has this hash; 0 if none has. It reads no znode.</summary>
+    public readonly int Guess(ulong pathHash)
+    {
+        ulong[] entries = _entries;
+        int i = Home((uint)(pathHash >> 32), entries.Length);
+        while (entries[i] != 0 && entries[i] >> 32 != pathHash >> 32)
+            i = Next(i, entries.Length);
+        return (int)(uint)entries[i];
+    }
+
     /// <summary>Asks the processor to fetch the place of an entry, and does not wait for it.</summary>
     public readonly unsafe void Prefetch(ulong entry)
     {

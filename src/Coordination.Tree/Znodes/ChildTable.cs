@@ -54,6 +54,13 @@ internal sealed class ChildTable
         return GreatestSlot;
     }
 
+    /// <inheritdoc cref="ChildSlots.Touch" />
+    public int Touch(ulong pathHash) => PartOf(pathHash).Touch(pathHash);
+
+    /// <inheritdoc cref="ChildSlots.Guess" />
+    public int Guess(ulong pathHash) =>
+        _greatest >> 32 == pathHash >> 32 ? GreatestSlot : PartOf(pathHash).Guess(pathHash);
+
     /// <summary>Whether there is a child with this name. A name after all others needs no search.</summary>
     public bool Has(ZnodeSlots slots, ulong pathHash, ReadOnlySpan<char> name) =>
         (_greatest == 0 || !slots[GreatestSlot].IsBefore(name)) && Find(slots, pathHash, name, out _) != 0;

@@ -5,7 +5,8 @@ namespace Coordination.Tree.Znodes;
 /// <summary>The sum of the digests of all znodes.</summary>
 /// <remarks>
 /// Thousands of writes pass before somebody asks for the sum. Until then it leaves out the data of some znodes that
-/// were set lately. So the data of a znode that is set often is not hashed at each write.
+/// are set often, so that it is not hashed at each write. Other data is hashed at once, while the processor has it in
+/// its cache.
 /// </remarks>
 /// <param name="slots">The znodes. Each change comes there first.</param>
 /// <param name="acls">The ACLs of the znodes.</param>
@@ -61,7 +62,7 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
     {
         if (!before.HasRecordOf(after))
         {
-            LeaveOutData(slot, before);
+            BeforeDataSet(slot, before, after.Mzxid);
             OnDataSet(slot, after);
         }
 
@@ -77,21 +78,26 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
     }
 
     /// <summary>Takes the data of a znode out of the sum. Call <see cref="OnDataSet"/> when it has changed.</summary>
-    public void LeaveOutData(int slot, Znode before)
+    public void BeforeDataSet(int slot, Znode before, long zxid)
     {
         ref int place = ref PlaceOf(slot);
         if (place == slot + 1)
             return;
-        Complete(ref place);
         _sum -= ZnodeDigest.DataOf(before);
+        if (zxid - before.Mzxid >= RecordSegments.LongLifeZxids)
+            return;
+        Complete(ref place);
         place = slot + 1;
     }
 
     /// <summary>Notes that the slot has the new data.</summary>
     public void OnDataSet(int slot, Znode after)
     {
-        if (after.DataLength > LongestData)
-            Complete(ref PlaceOf(slot));
+        ref int place = ref PlaceOf(slot);
+        if (place != slot + 1)
+            _sum += ZnodeDigest.DataOf(after);
+        else if (after.DataLength > LongestData)
+            Complete(ref place);
     }
 
     private void CompleteAll()

@@ -49,6 +49,9 @@ internal sealed class PathCache
         return entry.Tag == TagOf(pathHash) && !entry.Znode.IsNone ? entry.Znode : null;
     }
 
+    /// <summary>Reads the entry of a path, for <see cref="LookAhead"/>. The result has no meaning.</summary>
+    public int Touch(ulong pathHash) => EntryOf(pathHash).Slot + EntryOf(pathHash).Znode.Segment;
+
     /// <summary>Adds a znode after a search.</summary>
     public void Add(Znode znode, int slot)
     {

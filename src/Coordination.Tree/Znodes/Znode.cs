@@ -161,6 +161,16 @@ internal readonly struct Znode
         get => ref Unsafe.As<byte, ZnodeHeader>(ref Bytes[_offset]);
     }
 
+    /// <summary>
+    /// Reads the first three cache lines of the record, for <see cref="LookAhead"/>. The result has no meaning.
+    /// </summary>
+    public int Touch()
+    {
+        byte[] bytes = Bytes;
+        int last = bytes.Length - 1;
+        return bytes[_offset] + bytes[Math.Min(_offset + 64, last)] + bytes[Math.Min(_offset + 128, last)];
+    }
+
     /// <summary>Whether both refer to the same record. Their extensions may differ.</summary>
     public bool HasRecordOf(Znode other) => _offset == other._offset && Bytes == other.Bytes;
 

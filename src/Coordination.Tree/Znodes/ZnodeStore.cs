@@ -30,10 +30,13 @@ internal sealed class ZnodeStore
         _acls = acls;
         _digests = new DigestSum(_slots, acls);
         Segments = new RecordSegments(_slots, _found);
+        LookAhead = new LookAhead(_slots, _found);
     }
 
     /// <summary>The memory for the records of new znodes. Compact it between two commands.</summary>
     public RecordSegments Segments { get; }
+
+    public LookAhead LookAhead { get; }
 
     public EphemeralIndex Ephemerals { get; } = new();
 
@@ -187,7 +190,7 @@ internal sealed class ZnodeStore
             || znode.IsShared)
             return false;
 
-        _digests.LeaveOutData(slot, znode);
+        _digests.BeforeDataSet(slot, znode, mzxid);
         znode.Overwrite(data, version, mzxid, mtimeMs);
         _digests.OnDataSet(slot, znode);
         _found.ForgetAnswer(znode);
@@ -272,6 +275,7 @@ internal sealed class ZnodeStore
     {
         ulong pathHash = PathHash.Of(_rootHash, path);
         Znode? known = _found.Find(pathHash, out slot, out string? hotPath);
+        LookAhead.CountSearch(isCached: known is not null);
         if (known is not null && hotPath is not null && path.SequenceEqual(hotPath))
             return known;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Coordination.Requests;
+using Coordination.Tree.Znodes;
 
 namespace Coordination.Tests.Tree.Znodes;
 
@@ -19,6 +20,27 @@ public sealed class DigestSumTests
         }
 
         Assert.Equal(asked.Tree.Digest, unasked.Tree.Digest);
+    }
+
+    [Theory]
+    [InlineData(RecordSegments.LongLifeZxids - 2, "other")] // In place, and left out.
+    [InlineData(RecordSegments.LongLifeZxids - 1, "other")] // In place, and hashed at once.
+    [InlineData(RecordSegments.LongLifeZxids - 2, "longer")]
+    [InlineData(RecordSegments.LongLifeZxids - 1, "longer")]
+    public void The_digest_is_that_of_the_state_however_long_ago_a_znode_was_set(int writesBetween, string data)
+    {
+        Orderer seldom = new(), often = new();
+        foreach (Orderer tree in (Orderer[])[seldom, often])
+            tree.Create("/a", data: "first");
+        seldom.Set("/a", "again");
+        _ = seldom.Tree.Digest;
+        seldom.Skip(writesBetween);
+        often.Skip(writesBetween);
+        often.Set("/a", "again");
+
+        Assert.Equal(often.Set("/a", data), seldom.Set("/a", data));
+
+        Assert.Equal(often.Tree.Digest, seldom.Tree.Digest);
     }
 
     [Theory]

@@ -1,0 +1,61 @@
+using System.Buffers;
+using System.Text;
+using Coordination.Ensemble.Connections;
+using Coordination.Requests;
+using Coordination.Tree.Znodes;
+
+namespace Coordination.Ensemble.Requests;
+
+/// <summary>Tells the <see cref="LookAhead"/> of the tree the paths of requests that are about to be done.</summary>
+/// <remarks>Creations are left out: with it, they take a tenth longer.</remarks>
+internal static class ComingRequests
+{
+    /// <summary>Fewer requests gain nothing from it.</summary>
+    public const int Fewest = 4;
+
+    /// <summary>Whether to tell it. Outside of the gate it is only a hint.</summary>
+    public static bool AreWanted(ServingState state) => state.Tree.LookAhead.IsWorthwhile;
+
+    /// <summary>Tells the paths of commands. Called inside the gate.</summary>
+    public static void Tell(ServingState state, ReadOnlySpan<LoggedCommand> commands)
+    {
+        if (commands.Length < Fewest || !AreWanted(state))
+            return;
+
+        LookAhead ahead = state.Tree.LookAhead;
+        foreach (ref readonly LoggedCommand logged in commands)
+        {
+            ahead.Add(logged.Command.Body switch
+            {
+                SetDataRequest set => set.Path.Value,
+                DeleteRequest delete => delete.Path.Value,
+                _ => null,
+            });
+        }
+
+        ahead.Fetch();
+    }
+
+    /// <summary>Tells paths that stand in received bytes, and may be invalid. Called outside of the gate.</summary>
+    public static void Tell(ServingState state, ReadOnlySpan<byte> received, ReadOnlySpan<Range> paths)
+    {
+        if (paths.Length < Fewest)
+            return;
+
+        Span<char> text = stackalloc char[IPlainGets.LongestPath];
+        lock (state.Gate)
+        {
+            if (state.Failure is not null) // The tree may be half changed.
+                return;
+
+            LookAhead ahead = state.Tree.LookAhead;
+            foreach (Range path in paths)
+            {
+                if (Ascii.ToUtf16(received[path], text, out int length) == OperationStatus.Done)
+                    ahead.Add(text[..length]);
+            }
+
+            ahead.Fetch();
+        }
+    }
+}

@@ -1,0 +1,116 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+
+namespace Coordination.Tree.Znodes;
+
+/// <summary>
+/// Brings the znodes of coming requests into the processor's caches. It changes nothing, and no result depends on it.
+/// </summary>
+/// <remarks>
+/// In a large tree a search waits for memory several times, and each read needs the one before. This class takes one
+/// step for several paths before it takes the next step. These reads are independent, so the processor waits for them
+/// together. It compares no names: a wrong guess only fetches the wrong znode.
+/// </remarks>
+/// <param name="slots">The znodes.</param>
+/// <param name="found">The cache in which each search looks first.</param>
+internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
+{
+    /// <summary>A smaller tree stays in the processor's caches.</summary>
+    public const int FewestZnodes = 1 << 15;
+
+    /// <summary>The number of paths that go in step.</summary>
+    public const int MostPaths = 32;
+
+    /// <summary>The number of names of a path that are followed.</summary>
+    public const int MostNames = 8;
+
+    private Search[]? _searches; // Null until it is needed.
+    private int _count;
+
+    // One bit for each of the last searches of the tree: 1 if the cache did not have its znode.
+    private uint _misses;
+
+    // The sum of what was read. Without it the compiler would leave the reads out.
+    private int _read;
+
+    /// <summary>Whether looking ahead is likely to save more than it costs. Any thread may ask.</summary>
+    public bool IsWorthwhile => slots.Length >= FewestZnodes && BitOperations.PopCount(_misses) > 16;
+
+    /// <summary>Counts a search of the tree.</summary>
+    public void CountSearch(bool isCached) => _misses = (_misses << 1) | (isCached ? 0u : 1u);
+
+    /// <summary>Adds any text as a path. Call <see cref="Fetch"/> after the last one.</summary>
+    public void Add(ReadOnlySpan<char> path)
+    {
+        if (path is not ['/', _, ..])
+            return;
+
+        ref Search search = ref (_searches ??= new Search[MostPaths])[_count];
+        (search.Slot, search.Names) = (ZnodeStore.RootSlot, 0);
+        ulong hash = slots[ZnodeStore.RootSlot].PathHash;
+        foreach (ReadOnlySpan<char> name in new ZPathSegments(path))
+        {
+            hash = PathHash.Child(hash, name);
+            if (search.Names < MostNames)
+                search.Hashes[search.Names++] = hash;
+        }
+
+        search.Whole = hash;
+        if (++_count == MostPaths)
+            Fetch();
+    }
+
+    /// <summary>Reads what the searches for the added paths will read. Returns the number of znodes found.</summary>
+    public int Fetch()
+    {
+        Span<Search> going = _searches.AsSpan(0, _count);
+        (int read, int arrived, _count) = (0, 0, 0);
+        foreach (ref Search search in going)
+            read += found.Touch(search.Whole);
+        for (int level = 0; !going.IsEmpty; level++)
+        {
+            foreach (ref Search search in going)
+                read += slots[search.Slot].Children?.Touch(search.Hashes[level]) ?? 0;
+            foreach (ref Search search in going)
+                search.Slot = slots[search.Slot].Children?.Guess(search.Hashes[level]) ?? ZnodeStore.RootSlot;
+            foreach (ref Search search in going)
+                read += slots[search.Slot].Segment;
+            foreach (ref Search search in going)
+                read += slots[search.Slot].Touch();
+            going = KeepGoing(going, level + 1, ref arrived);
+        }
+
+        _read += read;
+        return arrived;
+    }
+
+    private static Span<Search> KeepGoing(Span<Search> searches, int names, scoped ref int arrived)
+    {
+        int count = searches.Length;
+        for (int i = count - 1; i >= 0; i--)
+        {
+            bool isLost = searches[i].Slot == ZnodeStore.RootSlot;
+            if (!isLost && searches[i].Names > names)
+                continue;
+            arrived += isLost ? 0 : 1;
+            if (i != --count)
+                searches[i] = searches[count];
+        }
+
+        return searches[..count];
+    }
+
+    private struct Search
+    {
+        public Hashes Hashes; // Of the path up to each name.
+        public ulong Whole;
+        public int Names;
+        public int Slot; // Where it has come to. The root is no child, so after a step it means that there is none.
+    }
+
+    [InlineArray(MostNames)]
+    private struct Hashes
+    {
+        private ulong _first;
+    }
+}

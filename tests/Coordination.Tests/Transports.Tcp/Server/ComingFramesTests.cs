@@ -1,0 +1,97 @@
+using System.Globalization;
+using System.Text;
+using Coordination.Protocol;
+using Coordination.Requests;
+using Coordination.Tests.Tree;
+using Coordination.Transports;
+using Coordination.Transports.Tcp.Server;
+using Coordination.Tree.Znodes;
+
+namespace Coordination.Tests.Transports.Tcp.Server;
+
+public sealed class ComingFramesTests
+{
+    [Theory]
+    [InlineData(WireDialect.Apache, true, "/get /set /exists /delete /list")]
+    [InlineData(WireDialect.Coordination, true, "/get /set /exists /delete /list")]
+    [InlineData(WireDialect.Apache, false, "/get /exists /list")]
+    public void The_paths_of_complete_frames_are_found(WireDialect dialect, bool withWrites, string expected)
+    {
+        byte[] received = Frames(dialect)[..^1];
+        var paths = new Range[ComingFrames.Most];
+
+        int count = ComingFrames.FindPaths(received, dialect, withWrites, paths, out int frames);
+
+        Assert.Equal(expected.Split(' '), paths[..count].Select(path => Encoding.UTF8.GetString(received[path])));
+        Assert.Equal(7, frames);
+    }
+
+    [Fact]
+    public void No_more_frames_are_looked_at_than_there_is_room_for()
+    {
+        int count = ComingFrames.FindPaths(
+            Frames(WireDialect.Apache), WireDialect.Apache, withWrites: true, new Range[3], out int frames);
+
+        Assert.Equal((2, 3), (count, frames));
+    }
+
+    [Fact]
+    public void Damaged_frames_yield_only_paths_within_the_received_bytes() =>
+        Cases.ForAll(2_000, (int seed, bool isApache) =>
+        {
+            WireDialect dialect = isApache ? WireDialect.Apache : WireDialect.Coordination;
+            var random = new Random(seed);
+            byte[] received = Frames(dialect);
+            for (int damages = random.Next(1, 4); damages > 0; damages--)
+                received[random.Next(received.Length)] = (byte)random.Next(256);
+            received = received[..random.Next(received.Length)];
+            var paths = new Range[ComingFrames.Most];
+
+            int count = ComingFrames.FindPaths(received, dialect, withWrites: true, paths, out _);
+
+            Assert.All(paths[..count], path => Assert.InRange(path.End.Value, path.Start.Value + 1, received.Length));
+        });
+
+    [Fact]
+    public async Task Requests_from_all_over_a_large_tree_get_their_answers_in_order()
+    {
+        const int Count = 4 * ComingFrames.Most;
+        await using TcpWorld world = TcpWorld.Start();
+        await using CoordinationClient client = await world.ConnectAsync();
+        foreach (int[] some in Enumerable.Range(0, LookAhead.FewestZnodes).Chunk(512))
+            await some.Aggregate(client.Transaction(), (all, i) => all.Create(PathOf(i))).CommitAsync();
+        await using RawClient raw = await RawClient.OpenAsync(world.Server.EndPoint);
+        using var writer = new JuteWriter();
+        string[] odd = ["/none", "/é", "/" + new string('x', 1_000), "/z1/none"];
+        for (int xid = 1; xid <= Count; xid++)
+        {
+            var get = new GetDataRequest(xid % 10 == 0 ? odd[xid / 10 % odd.Length] : PathOf(xid));
+            RequestEncoder.Write(writer, WireDialect.Apache, new RequestHeader(xid, 0), get);
+        }
+
+        await raw.SendAsync(writer.WrittenMemory);
+
+        for (int xid = 1; xid <= Count; xid++)
+        {
+            ReplyHeader header = await raw.ReadHeaderAsync();
+            Assert.Equal((xid, xid % 10 == 0 ? ErrorCode.NoNode : ErrorCode.Ok), (header.Xid, header.Code));
+        }
+    }
+
+    private static string PathOf(int znode) => string.Create(CultureInfo.InvariantCulture, $"/z{znode}");
+
+    private static byte[] Frames(WireDialect dialect)
+    {
+        using var writer = new JuteWriter();
+        var header = new RequestHeader(1, 0);
+        RequestEncoder.Write(writer, dialect, header, new GetDataRequest("/get"));
+        RequestEncoder.Write(writer, dialect, header, new PingRequest());
+        RequestEncoder.Write(writer, dialect, header, new SetDataRequest("/set", new byte[9], -1));
+        RequestEncoder.Write(writer, dialect, header, new ExistsRequest("/exists"));
+        RequestEncoder.Write(writer, dialect, header, Orderer.NewCreate("/create"));
+        RequestEncoder.Write(writer, dialect, header, new DeleteRequest("/delete", -1));
+        RequestEncoder.Write(writer, dialect, header, new GetChildrenRequest("/list"));
+        RequestEncoder.Write(writer, dialect, header, new GetDataRequest("/last"));
+        return writer.WrittenSpan.ToArray();
+    }
+}

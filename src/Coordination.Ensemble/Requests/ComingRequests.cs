@@ -7,13 +7,13 @@ using Coordination.Tree.Znodes;
 namespace Coordination.Ensemble.Requests;
 
 /// <summary>Tells the <see cref="LookAhead"/> of the tree the paths of requests that are about to be done.</summary>
-/// <remarks>Creations are left out: with it, they take a tenth longer.</remarks>
+/// <remarks>Only reads and sets count. Looking ahead made creations a tenth slower, and deletions no faster.</remarks>
 internal static class ComingRequests
 {
-    /// <summary>Fewer requests gain nothing from it.</summary>
+    /// <summary>Looking ahead for fewer requests gains nothing.</summary>
     public const int Fewest = 4;
 
-    /// <summary>Whether to tell it. Outside of the gate it is only a hint.</summary>
+    /// <summary>Whether the tree wants to look ahead. Outside of the gate it is only a hint.</summary>
     public static bool AreWanted(ServingState state) => state.Tree.LookAhead.IsWorthwhile;
 
     /// <summary>Tells the paths of commands. Called inside the gate.</summary>
@@ -25,12 +25,8 @@ internal static class ComingRequests
         LookAhead ahead = state.Tree.LookAhead;
         foreach (ref readonly LoggedCommand logged in commands)
         {
-            ahead.Add(logged.Command.Body switch
-            {
-                SetDataRequest set => set.Path.Value,
-                DeleteRequest delete => delete.Path.Value,
-                _ => null,
-            });
+            if (logged.Command.Body is SetDataRequest set)
+                ahead.Add(set.Path.Value);
         }
 
         ahead.Fetch();

@@ -16,15 +16,15 @@ internal static class ComingFrames
     {
         Span<Range> paths = stackalloc Range[Most];
 
-        // Writes that wait for a log are told when they are applied.
-        int count = FindPaths(received, dialect, withWrites: state.OrdersAtOnce, paths, out int frames);
+        // The ensemble looks ahead for logged sets when it applies them.
+        int count = FindPaths(received, dialect, withSets: state.OrdersAtOnce, paths, out int frames);
         ComingRequests.Tell(state, received, paths[..count]);
         return frames;
     }
 
     /// <summary>Looks at as many complete frames as there is room for paths. Returns the number of paths.</summary>
     public static int FindPaths(
-        ReadOnlySpan<byte> received, WireDialect dialect, bool withWrites, Span<Range> paths, out int frames)
+        ReadOnlySpan<byte> received, WireDialect dialect, bool withSets, Span<Range> paths, out int frames)
     {
         // The xid, the operation, the acknowledged xid if there is one, and the length of the path.
         int pathAt = (dialect == WireDialect.Coordination ? 4 : 3) * sizeof(int);
@@ -39,7 +39,7 @@ internal static class ComingFrames
             var wireOp = (OpCode)reader.ReadInt32();
             if (dialect == WireDialect.Coordination)
                 reader.ReadInt32();
-            if (BeginsWithPath(wireOp, withWrites) && reader.ReadBuffer(length) is { IsEmpty: false } path)
+            if (BeginsWithPath(wireOp, withSets) && reader.ReadBuffer(length) is { IsEmpty: false } path)
                 paths[count++] = new Range(at + pathAt, at + pathAt + path.Length);
             at += length;
         }
@@ -47,7 +47,7 @@ internal static class ComingFrames
         return count;
     }
 
-    private static bool BeginsWithPath(OpCode wireOp, bool withWrites) =>
+    private static bool BeginsWithPath(OpCode wireOp, bool withSets) =>
         wireOp is OpCode.GetData or OpCode.Exists or OpCode.GetChildren or OpCode.GetChildren2
-        || (withWrites && wireOp is OpCode.SetData or OpCode.Delete);
+        || (withSets && wireOp is OpCode.SetData);
 }

@@ -93,7 +93,7 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
             taken = connection.ExecuteWrites(ref writes);
         }
 
-        // If none was taken, the next frame takes the way of all requests.
+        // If none was taken, the caller takes one frame.
         _framesAhead = Math.Max(0, _framesAhead - Math.Max(1, taken));
         return taken;
     }

@@ -77,7 +77,9 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
         _sum += ZnodeDigest.ChildrenOf(znode);
     }
 
-    /// <summary>Takes the data of a znode out of the sum. Call <see cref="OnDataSet"/> when it has changed.</summary>
+    /// <summary>
+    /// Takes the data of a znode out of the sum, before the set with this zxid. Call <see cref="OnDataSet"/> after it.
+    /// </summary>
     public void BeforeDataSet(int slot, Znode before, long zxid)
     {
         ref int place = ref PlaceOf(slot);

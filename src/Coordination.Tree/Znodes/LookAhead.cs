@@ -16,13 +16,16 @@ namespace Coordination.Tree.Znodes;
 internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
 {
     /// <summary>A smaller tree stays in the processor's caches.</summary>
-    public const int FewestZnodes = 1 << 15;
+    public const int FewestSlots = 1 << 15;
 
     /// <summary>The number of paths that go in step.</summary>
     public const int MostPaths = 32;
 
     /// <summary>The number of names of a path that are followed.</summary>
     public const int MostNames = 8;
+
+    /// <summary>The number of the last 32 searches that may miss the cache without looking ahead.</summary>
+    private const int MostMisses = 16;
 
     private Search[]? _searches; // Null until it is needed.
     private int _count;
@@ -34,7 +37,10 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
     private int _read;
 
     /// <summary>Whether looking ahead is likely to save more than it costs. Any thread may ask.</summary>
-    public bool IsWorthwhile => slots.Length >= FewestZnodes && BitOperations.PopCount(_misses) > 16;
+    public bool IsWorthwhile => slots.Length >= FewestSlots && BitOperations.PopCount(_misses) > MostMisses;
+
+    /// <summary>The number of paths so far that have led to a znode, as far as their names were followed.</summary>
+    public long Arrivals { get; private set; }
 
     /// <summary>Counts a search of the tree.</summary>
     public void CountSearch(bool isCached) => _misses = (_misses << 1) | (isCached ? 0u : 1u);
@@ -60,11 +66,12 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
             Fetch();
     }
 
-    /// <summary>Reads what the searches for the added paths will read. Returns the number of znodes found.</summary>
-    public int Fetch()
+    /// <summary>Reads what the searches for the added paths will read.</summary>
+    public void Fetch()
     {
         Span<Search> going = _searches.AsSpan(0, _count);
-        (int read, int arrived, _count) = (0, 0, 0);
+        _count = 0;
+        int read = 0;
         foreach (ref Search search in going)
             read += found.Touch(search.Whole);
         for (int level = 0; !going.IsEmpty; level++)
@@ -77,14 +84,13 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
                 read += slots[search.Slot].Segment;
             foreach (ref Search search in going)
                 read += slots[search.Slot].Touch();
-            going = KeepGoing(going, level + 1, ref arrived);
+            going = KeepGoing(going, level + 1);
         }
 
         _read += read;
-        return arrived;
     }
 
-    private static Span<Search> KeepGoing(Span<Search> searches, int names, scoped ref int arrived)
+    private Span<Search> KeepGoing(Span<Search> searches, int names)
     {
         int count = searches.Length;
         for (int i = count - 1; i >= 0; i--)
@@ -92,7 +98,7 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
             bool isLost = searches[i].Slot == ZnodeStore.RootSlot;
             if (!isLost && searches[i].Names > names)
                 continue;
-            arrived += isLost ? 0 : 1;
+            Arrivals += isLost ? 0 : 1;
             if (i != --count)
                 searches[i] = searches[count];
         }
@@ -105,7 +111,7 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
         public Hashes Hashes; // Of the path up to each name.
         public ulong Whole;
         public int Names;
-        public int Slot; // Where it has come to. The root is no child, so after a step it means that there is none.
+        public int Slot; // The slot reached so far. After a step, the root's means that no child was found.
     }
 
     [InlineArray(MostNames)]

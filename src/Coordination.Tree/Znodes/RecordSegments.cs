@@ -23,6 +23,7 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
     /// <summary>
     /// The number of writes that a record must have outlived for its successor to go into a segment too. The record of
     /// a znode that is set more often dies before a garbage collection sees it, and costs less as an object.
+    /// Only such a znode is worth a place in <see cref="DigestSum"/>.
     /// </summary>
     public const int LongLifeZxids = 16_384;
 

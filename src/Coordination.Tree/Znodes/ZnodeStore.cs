@@ -105,8 +105,13 @@ internal sealed class ZnodeStore
         parent.Children?.Has(_slots, pathHash, name) == true;
 
     /// <summary>Returns the kept answer to a get of a hot znode that everybody may read; otherwise null.</summary>
-    public GetDataResponse? FindOpenAnswer(ZPath path) =>
-        _found.FindOpenAnswer(PathHash.Of(_rootHash, path.Value), path.Value);
+    public GetDataResponse? FindOpenAnswer(ZPath path)
+    {
+        GetDataResponse? answer = _found.FindOpenAnswer(PathHash.Of(_rootHash, path.Value), path.Value);
+        if (answer is not null) // Otherwise a search follows, and counts itself.
+            LookAhead.CountSearch(isCached: true);
+        return answer;
+    }
 
     /// <summary>Returns the answer to a get, which the caller may keep.</summary>
     public GetDataResponse AnswerGet(Znode znode) => _found.FindAnswer(znode) ?? MakeAnswer(znode);

@@ -51,6 +51,9 @@ internal sealed class RandomCommands(int seed)
         }
     }
 
+    /// <summary>Leaves out zxids, as if other commands had taken them.</summary>
+    public void Skip(int zxids) => _zxid += zxids;
+
     public Command Next(ZnodeTree tree)
     {
         _nowMs += _random.Next(20);

@@ -1,26 +1,29 @@
-using System.Globalization;
+using System.Net;
 using System.Text;
+using Coordination.Ensemble;
 using Coordination.Protocol;
 using Coordination.Requests;
 using Coordination.Tests.Tree;
+using Coordination.Tests.Tree.Znodes;
 using Coordination.Transports;
+using Coordination.Transports.InMemory;
 using Coordination.Transports.Tcp.Server;
-using Coordination.Tree.Znodes;
+using Coordination.Tree;
 
 namespace Coordination.Tests.Transports.Tcp.Server;
 
 public sealed class ComingFramesTests
 {
     [Theory]
-    [InlineData(WireDialect.Apache, true, "/get /set /exists /delete /list")]
-    [InlineData(WireDialect.Coordination, true, "/get /set /exists /delete /list")]
+    [InlineData(WireDialect.Apache, true, "/get /set /exists /list")]
+    [InlineData(WireDialect.Coordination, true, "/get /set /exists /list")]
     [InlineData(WireDialect.Apache, false, "/get /exists /list")]
-    public void The_paths_of_complete_frames_are_found(WireDialect dialect, bool withWrites, string expected)
+    public void The_paths_of_complete_frames_are_found(WireDialect dialect, bool withSets, string expected)
     {
         byte[] received = Frames(dialect)[..^1];
         var paths = new Range[ComingFrames.Most];
 
-        int count = ComingFrames.FindPaths(received, dialect, withWrites, paths, out int frames);
+        int count = ComingFrames.FindPaths(received, dialect, withSets, paths, out int frames);
 
         Assert.Equal(expected.Split(' '), paths[..count].Select(path => Encoding.UTF8.GetString(received[path])));
         Assert.Equal(7, frames);
@@ -30,7 +33,7 @@ public sealed class ComingFramesTests
     public void No_more_frames_are_looked_at_than_there_is_room_for()
     {
         int count = ComingFrames.FindPaths(
-            Frames(WireDialect.Apache), WireDialect.Apache, withWrites: true, new Range[3], out int frames);
+            Frames(WireDialect.Apache), WireDialect.Apache, withSets: true, new Range[3], out int frames);
 
         Assert.Equal((2, 3), (count, frames));
     }
@@ -47,7 +50,7 @@ public sealed class ComingFramesTests
             received = received[..random.Next(received.Length)];
             var paths = new Range[ComingFrames.Most];
 
-            int count = ComingFrames.FindPaths(received, dialect, withWrites: true, paths, out _);
+            int count = ComingFrames.FindPaths(received, dialect, withSets: true, paths, out _);
 
             Assert.All(paths[..count], path => Assert.InRange(path.End.Value, path.Start.Value + 1, received.Length));
         });
@@ -56,16 +59,16 @@ public sealed class ComingFramesTests
     public async Task Requests_from_all_over_a_large_tree_get_their_answers_in_order()
     {
         const int Count = 4 * ComingFrames.Most;
-        await using TcpWorld world = TcpWorld.Start();
-        await using CoordinationClient client = await world.ConnectAsync();
-        foreach (int[] some in Enumerable.Range(0, LookAhead.FewestZnodes).Chunk(512))
-            await some.Aggregate(client.Transaction(), (all, i) => all.Create(PathOf(i))).CommitAsync();
-        await using RawClient raw = await RawClient.OpenAsync(world.Server.EndPoint);
+        ZnodeTree tree = LookAheadTests.Large(out string[] paths).Tree;
+        await using var ensemble = new CoordinationEnsemble(tree, new VolatileLog(TimeProvider.System, tree.LastZxid));
+        await using CoordinationServer server = CoordinationServer.Start(
+            ensemble, new CoordinationServerOptions { EndPoint = new IPEndPoint(IPAddress.Loopback, 0) });
+        await using RawClient raw = await RawClient.OpenAsync(server.EndPoint);
         using var writer = new JuteWriter();
         string[] odd = ["/none", "/é", "/" + new string('x', 1_000), "/z1/none"];
         for (int xid = 1; xid <= Count; xid++)
         {
-            var get = new GetDataRequest(xid % 10 == 0 ? odd[xid / 10 % odd.Length] : PathOf(xid));
+            var get = new GetDataRequest(xid % 10 == 0 ? odd[xid / 10 % odd.Length] : paths[^xid]);
             RequestEncoder.Write(writer, WireDialect.Apache, new RequestHeader(xid, 0), get);
         }
 
@@ -76,9 +79,10 @@ public sealed class ComingFramesTests
             ReplyHeader header = await raw.ReadHeaderAsync();
             Assert.Equal((xid, xid % 10 == 0 ? ErrorCode.NoNode : ErrorCode.Ok), (header.Xid, header.Code));
         }
-    }
 
-    private static string PathOf(int znode) => string.Create(CultureInfo.InvariantCulture, $"/z{znode}");
+        // How many come together depends on the network.
+        Assert.InRange(tree.LookAhead.Arrivals, 1, long.MaxValue);
+    }
 
     private static byte[] Frames(WireDialect dialect)
     {

@@ -3,11 +3,26 @@ using Coordination.Requests;
 using Coordination.Tree;
 using Coordination.Tree.Commands;
 using Coordination.Tree.Snapshots;
+using Coordination.Tree.Znodes;
 
 namespace Coordination.Tests.Tree.Snapshots;
 
 public sealed class SnapshotTests
 {
+    [Fact]
+    public void Znodes_that_are_seldom_set_have_the_same_digest_when_loaded() => Cases.ForAll(100, (int seed) =>
+    {
+        var tree = new ZnodeTree();
+        var commands = new RandomCommands(seed);
+        for (int pause = 0; pause < 30; pause++)
+        {
+            commands.Run(tree, 20);
+            commands.Skip(RecordSegments.LongLifeZxids);
+        }
+
+        Assert.Equal(Read(Write(tree.Capture())).Digest, tree.Digest);
+    });
+
     // Each array of 85,000 bytes or more brings the next full garbage collection of the application nearer.
     [Fact]
     public void A_small_tree_is_written_and_read_without_large_arrays()

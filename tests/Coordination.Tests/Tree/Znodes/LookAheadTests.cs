@@ -1,4 +1,7 @@
 using System.Globalization;
+using Coordination.Ensemble;
+using Coordination.Requests;
+using Coordination.Tests.Transports.Tcp.Server;
 using Coordination.Tree.Znodes;
 using FsCheck;
 
@@ -13,7 +16,7 @@ public sealed class LookAheadTests
             var tree = new Orderer();
             foreach (string path in toggled.Get.Select(PathOf))
                 _ = tree.Exists(path) ? tree.Delete(path) : tree.TryCreate(path);
-            string[] paths = [.. asked.Take(LookAhead.MostPaths - 1).Select(PathOf)];
+            string[] paths = [.. asked.Select(PathOf)];
             UInt128 before = tree.Tree.Digest;
 
             Assert.Equal(paths.Count(path => tree.Exists(path)), Fetch(tree, paths));
@@ -54,13 +57,13 @@ public sealed class LookAheadTests
         var tree = new Orderer();
         string[] paths = Fill(tree, (200 * LookAhead.MostPaths) + 5);
 
-        Assert.Equal(5, Fetch(tree, paths)); // The others were fetched on the way.
+        Assert.Equal(paths.Length, Fetch(tree, paths));
         Assert.Equal(0, Fetch(tree, []));
     }
 
     [Theory]
-    [InlineData(LookAhead.FewestZnodes - 1, false)]
-    [InlineData(LookAhead.FewestZnodes, true)]
+    [InlineData(LookAhead.FewestSlots - 1, false)]
+    [InlineData(LookAhead.FewestSlots, true)]
     public void It_is_worthwhile_only_while_requests_go_all_over_a_large_tree(int znodes, bool isLarge)
     {
         var tree = new Orderer();
@@ -73,11 +76,62 @@ public sealed class LookAheadTests
         Assert.False(tree.Tree.LookAhead.IsWorthwhile);
     }
 
+    [Fact]
+    public void Gets_that_have_a_kept_answer_count_as_cached()
+    {
+        Orderer tree = Large(out string[] paths);
+        Assert.True(tree.Tree.LookAhead.IsWorthwhile);
+
+        for (int i = 0; i < 32; i++)
+            tree.Data(paths[0]);
+
+        Assert.False(tree.Tree.LookAhead.IsWorthwhile);
+    }
+
+    [Fact]
+    public async Task An_ensemble_looks_ahead_for_committed_sets_among_other_commands()
+    {
+        Orderer tree = Large(out string[] paths);
+        IRequest[] requests =
+        [
+            .. paths[^100..].SelectMany(path => (IRequest[])
+            [
+                new SetDataRequest(path, Orderer.Bytes("set"), -1), new DeleteRequest(path, -1),
+                new SetDataRequest(path + "/none", default, -1), new SetDataRequest("/", default, -1),
+            ]),
+        ];
+        long last = tree.Tree.LastZxid.Value;
+        await using (var ensemble = new CoordinationEnsemble(tree.Tree, new HeldLog()))
+        {
+            ensemble.Apply([.. requests.Take(CoordinationEnsemble.LargestBatch).Select(Committed)]);
+            Assert.Null(ensemble.Failure);
+        }
+
+        Assert.Equal(CoordinationEnsemble.LargestBatch / 4, tree.Tree.LookAhead.Arrivals);
+        Assert.False(tree.Exists(paths[^100]));
+
+        LoggedCommand Committed(IRequest request, int i) =>
+            new(ServingState.CommandOf(request) with { Zxid = new Zxid(last + 1 + i), TimeMs = tree.NowMs }, null);
+    }
+
+    /// <summary>Returns a tree that wants to look ahead.</summary>
+    internal static Orderer Large(out string[] paths)
+    {
+        var tree = new Orderer { NowMs = 0 };
+        paths = Fill(tree, LookAhead.FewestSlots);
+        foreach (string path in paths[..100])
+            tree.Stat(path);
+        return tree;
+    }
+
     private static int Fetch(Orderer tree, string[] paths)
     {
+        LookAhead ahead = tree.Tree.LookAhead;
+        long before = ahead.Arrivals;
         foreach (string path in paths)
-            tree.Tree.LookAhead.Add(path);
-        return tree.Tree.LookAhead.Fetch();
+            ahead.Add(path);
+        ahead.Fetch();
+        return (int)(ahead.Arrivals - before);
     }
 
     private static string[] Fill(Orderer tree, int znodes)

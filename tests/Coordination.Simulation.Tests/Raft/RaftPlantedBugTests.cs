@@ -20,12 +20,25 @@ public sealed class RaftPlantedBugTests
     [Theory]
     [InlineData(PlantedRaftBugs.VotesForOldLogs)]
     [InlineData(PlantedRaftBugs.VotesTwice)]
-    public void The_explorer_finds_a_planted_bug(string bug)
+    public void The_explorer_finds_a_planted_bug(string bug) => Find(bug, RaftBounds.AfterCommit, 50_000);
+
+    [Fact]
+    public void The_explorer_finds_one_of_pre_votes() =>
+        Find(PlantedRaftBugs.VotesForOldLogs, RaftBounds.WithPreVotes, 300_000);
+
+    [Fact]
+    public void The_explorer_finds_one_of_reads() =>
+        Find(PlantedRaftBugs.ReadsWithoutRound, RaftBounds.WithRead, 300_000);
+
+    [Fact]
+    public void The_explorer_finds_one_of_snapshots() =>
+        Find(PlantedRaftBugs.InstallsOldSnapshots, RaftBounds.WithSnapshots with { Crashes = 0 }, 300_000);
+
+    private static void Find(string bug, RaftBounds bounds, int mostStates)
     {
         using IDisposable planted = SeedHunt.Plant(bug);
 
-        var found = Assert.Throws<InvalidOperationException>(
-            () => new RaftExplorer(RaftBounds.AfterCommit).Explore(mostStates: 50_000));
+        var found = Assert.Throws<InvalidOperationException>(() => new RaftExplorer(bounds).Explore(mostStates));
 
         TestLog.Print($"{bug} -> {found.Message}");
     }

@@ -23,6 +23,23 @@ public sealed class ExplorerTests(ITestOutputHelper output)
     [Fact]
     public void No_order_of_events_loses_a_committed_entry() => Explore(RaftBounds.AfterCommit, depth: 5);
 
+    [Fact]
+    public void No_order_of_pre_votes_breaks_one_or_lets_a_single_replica_depose_the_leader() =>
+        ExploreWith(RaftMoveKind.TimeOut, RaftBounds.WithPreVotes, quickDepth: 6, depth: 13);
+
+    [Fact]
+    public void No_order_of_events_lets_a_read_miss_a_committed_entry() =>
+        ExploreWith(RaftMoveKind.Read, RaftBounds.WithRead, quickDepth: 5, depth: 10);
+
+    [Fact]
+    public void No_order_of_events_breaks_one_while_snapshots_are_taken_and_sent() =>
+        ExploreWith(RaftMoveKind.EndTransfer, RaftBounds.WithSnapshots, quickDepth: 5, depth: 10);
+
+    /// <summary>Without crashes, paths are long enough for a snapshot that comes after later entries.</summary>
+    [Fact]
+    public void No_order_of_events_lets_a_late_snapshot_replace_later_entries() =>
+        ExploreWith(RaftMoveKind.EndTransfer, RaftBounds.WithSnapshots with { Crashes = 0 }, quickDepth: 5, depth: 12);
+
     /// <summary>Everything that may happen, together; at scale 10 for some minutes.</summary>
     [Fact]
     public void No_order_of_events_within_the_full_bounds_breaks_one()
@@ -35,9 +52,17 @@ public sealed class ExplorerTests(ITestOutputHelper output)
             Explore(bounds, depth: 7, mostStates: 5_000);
     }
 
+    private void ExploreWith(RaftMoveKind kind, RaftBounds bounds, int quickDepth, int depth)
+    {
+        RaftExplorer explorer =
+            Explore(bounds, TestScale.Factor < 10 ? quickDepth : depth, TestScale.Cases(30_000, quick: 5_000));
+
+        Assert.Contains(kind, explorer.KindsMade);
+    }
+
     private void Explore(RaftBounds bounds, int depth) => Explore(bounds, depth, 5_000 * TestScale.Factor);
 
-    private void Explore(RaftBounds bounds, int depth, int mostStates)
+    private RaftExplorer Explore(RaftBounds bounds, int depth, int mostStates)
     {
         var explorer = new RaftExplorer(bounds);
 
@@ -46,5 +71,6 @@ public sealed class ExplorerTests(ITestOutputHelper output)
         output.WriteLine($"{bounds}: {explorer.States} states, all up to depth {explorer.Depth}");
         Console.WriteLine($"{bounds}: {explorer.States} states, all up to depth {explorer.Depth}");
         Assert.True(explorer.IsExhausted || explorer.Depth >= depth, $"Only depth {explorer.Depth} was reached.");
+        return explorer;
     }
 }

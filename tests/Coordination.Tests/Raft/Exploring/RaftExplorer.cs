@@ -1,220 +1,93 @@
-using Coordination.Raft;
-using Coordination.Raft.Internal;
-using Coordination.Raft.Messages;
 using Coordination.Tests.Raft.Simulated;
 
 namespace Coordination.Tests.Raft.Exploring;
 
 /// <summary>
-/// Model checking of the code itself: breadth first through every order in which messages can arrive, be lost or come
-/// twice, disks finish, and replicas stand for election, crash and come back. Every state is checked as a simulated one
-/// is. States that look the same from there on are entered once.
+/// Model checking of the code itself: breadth first through every order of the moves of <see cref="RaftGame"/>. Every
+/// state is checked as a simulated one is. States that look the same from there on are entered once.
 /// </summary>
 /// <remarks>Of most states only the way to them is kept, as thousands of them would fill the memory.</remarks>
 internal sealed class RaftExplorer(RaftBounds bounds)
 {
-    private const int MostWorldsKept = 20_000;
-
+    private readonly RaftGame _game = new(bounds);
     private readonly HashSet<UInt128> _seen = [];
-    private readonly List<(int Parent, RaftMove Move)> _paths = [];
-    private readonly List<RaftWorld> _worlds = []; // Of the first paths.
-    private List<State> _next = [];
+    private readonly List<Path> _paths = []; // In the order of their lengths.
+
+    // The state that was last needed at each depth. Neighbours in the list of paths share most of their ancestors.
+    private readonly Dictionary<int, (int Path, RaftWorld World)> _line = [];
 
     public int States => _seen.Count;
 
-    /// <summary>All states that so many actions lead to were seen.</summary>
+    /// <summary>All states that this number of moves lead to were seen.</summary>
     public int Depth { get; private set; }
 
     /// <summary>Whether there is no state left within the bounds.</summary>
     public bool IsExhausted { get; private set; }
 
+    /// <summary>The kinds of moves that have led to a new state.</summary>
+    public IEnumerable<RaftMoveKind> KindsMade => _paths.Skip(1).Select(path => path.Move.Kind).Distinct();
+
     public void Explore(int mostStates)
     {
-        Enter(Begin(), new State(-1, default), default);
-        while (_next.Count > 0)
+        _line[0] = (0, _game.Begin());
+        Enter(_line[0].World, default);
+        for (int next = 0; next < _paths.Count; Depth++)
         {
-            List<State> states = _next;
-            _next = [];
-            foreach (State state in states)
+            for (int end = _paths.Count; next < end; next++)
             {
-                Expand(WorldAt(state.Path), state);
+                Expand(next);
                 if (States >= mostStates)
                     return;
             }
-
-            Depth++;
         }
 
         IsExhausted = true;
     }
 
-    private RaftWorld Begin()
+    private void Expand(int path)
     {
-        int voters = bounds.Change.Length > 0 ? 2 : bounds.Replicas;
-        var world = new RaftWorld(
-            voters, bounds.Replicas, configure: config => config with { ElectionTicks = 1_000_000 });
-        world.Settle();
-        if (bounds.Change.Length == 0 && !bounds.HasCommitted)
-            return world;
-        world[1].Step(RaftInput.Campaign.Instance);
-        world.Settle();
-        if (bounds.HasCommitted)
-            Make(world, new RaftMove(RaftMoveKind.Propose, 1));
-        else
-            world[1].Step(Change("1 2 (3)"));
-        world.Settle(isLost: letter => bounds.HasCommitted && letter.To == bounds.Replicas);
-        return world;
-    }
-
-    private void Expand(RaftWorld world, State state)
-    {
-        Spent spent = state.Spent;
-        int messages = world.Network.Count;
-        for (int i = 0; i < messages; i++)
+        RaftWorld world = WorldAt(path, Depth);
+        RaftSpending spent = _paths[path].Spent;
+        foreach (RaftMove move in _game.MovesIn(world))
         {
-            if (bounds.IsOrderly && IsOvertaking(world.Network, i))
-                continue;
-            Try(world, state, RaftMoveKind.Deliver, i);
-            if (spent.Repeats < bounds.Repeats)
-                Try(world, state with { Spent = spent with { Repeats = spent.Repeats + 1 } }, RaftMoveKind.Repeat, i);
-            if (messages > bounds.Messages) // Before, a lost one is as good as one that is late.
-                Try(world, state, RaftMoveKind.Lose, i);
+            if (bounds.MostOf(move.Kind) is not { } most)
+                Try(world, new Path(path, move, spent));
+            else if (spent[move.Kind] < most)
+                Try(world, new Path(path, move, spent.Add(move.Kind)));
         }
-
-        for (int id = 1; id <= bounds.Replicas && messages <= bounds.Messages; id++)
-            Expand(world, state, id);
     }
 
-    private static bool IsOvertaking(List<RaftLetter> letters, int at) =>
-        letters.FindIndex(letter => (letter.From, letter.To) == (letters[at].From, letters[at].To)) < at;
-
-    private void Expand(RaftWorld world, State state, int id)
+    private void Try(RaftWorld before, Path path)
     {
-        Spent spent = state.Spent;
-        RaftReplica replica = world[id];
-        if (replica.Core is not { } core)
-        {
-            Try(world, state, RaftMoveKind.Start, id);
-            return;
-        }
-
-        if (replica.Writes.Count > 0)
-            Try(world, state, RaftMoveKind.Persist, id);
-        if (spent.Crashes < bounds.Crashes)
-            Try(world, state with { Spent = spent with { Crashes = spent.Crashes + 1 } }, RaftMoveKind.Crash, id);
-        if (core.Term < bounds.Terms && (core.Term > 1 || id == 1)) // At first, all are alike.
-            Try(world, state, RaftMoveKind.TakeOver, id);
-        if (core.Role != RaftRole.Leader)
-            return;
-        if (spent.Proposals < bounds.Proposals)
-            Try(world, state with { Spent = spent with { Proposals = spent.Proposals + 1 } }, RaftMoveKind.Propose, id);
-        if (bounds.Change.Length > 0 && !spent.IsChanged)
-            Try(world, state with { Spent = spent with { IsChanged = true } }, RaftMoveKind.Change, id);
-        if (spent.Ticks < bounds.Ticks)
-            Try(world, state with { Spent = spent with { Ticks = spent.Ticks + 1 } }, RaftMoveKind.Tick, id);
-    }
-
-    private static RaftInput.ChangeMembers Change(string members) =>
-        new(0, Array.ConvertAll(members.Split(' '), RaftWorld.MemberOf));
-
-    private void Try(RaftWorld before, State state, RaftMoveKind kind, int at)
-    {
-        var move = new RaftMove(kind, (byte)at);
-        RaftWorld world = before.Clone();
+        RaftWorld world;
         try
         {
-            Make(world, move);
+            world = _game.After(before, path.Move);
+            _game.CheckPreVote(world, path.Spent);
         }
         catch (Exception failure)
         {
-            throw new InvalidOperationException($"{failure.Message}\n{PathTo(state.Path)}, {move}", failure);
+            throw new InvalidOperationException($"{failure.Message}\n{Describe(path)}", failure);
         }
 
-        Enter(world, state, move);
+        Enter(world, path);
     }
 
-    private void Make(RaftWorld world, RaftMove move)
+    private void Enter(RaftWorld world, Path path)
     {
-        switch (move.Kind)
-        {
-            case RaftMoveKind.Deliver or RaftMoveKind.Repeat:
-                world.Deliver(move.At, isRepeated: move.Kind == RaftMoveKind.Repeat);
-                break;
-            case RaftMoveKind.Lose:
-                world.Network.RemoveAt(move.At);
-                break;
-            case RaftMoveKind.Start:
-                world[move.At].Start();
-                break;
-            case RaftMoveKind.Persist:
-                world[move.At].Persist(1);
-                break;
-            case RaftMoveKind.Crash:
-                world[move.At].Crash();
-                break;
-            default:
-                world[move.At].Step(InputOf(move.Kind, world[move.At].Core!)); // Not null: it runs.
-                break;
-        }
-
-        while (bounds.IsOrderly && world.Replicas.Any(replica => replica.Writes.Count > 0))
-            world.Persist();
+        if (_seen.Add(world.Fingerprint(bounds.IsOrderly) ^ path.Spent.Bits))
+            _paths.Add(path);
     }
 
-    private RaftInput InputOf(RaftMoveKind kind, RaftCore core) => kind switch
+    private RaftWorld WorldAt(int path, int depth)
     {
-        RaftMoveKind.TakeOver => new RaftInput.Receive(0, new TakeOver(core.Term)),
-        RaftMoveKind.Propose => new RaftInput.Propose(
-            new Proposal[] { new(0, EntryKind.Command, new[] { (byte)core.Last.Index }) }),
-        RaftMoveKind.Change => Change(bounds.Change),
-        _ => RaftInput.Tick.Instance,
-    };
-
-    private void Enter(RaftWorld world, State state, RaftMove move)
-    {
-        if (!_seen.Add(world.Fingerprint() ^ state.Spent.Bits))
-            return;
-        _paths.Add((state.Path, move));
-        if (_worlds.Count < MostWorldsKept)
-            _worlds.Add(world);
-        _next.Add(state with { Path = _paths.Count - 1 });
+        if (!_line.TryGetValue(depth, out (int Path, RaftWorld World) last) || last.Path != path)
+            _line[depth] = last = (path, _game.After(WorldAt(_paths[path].Parent, depth - 1), _paths[path].Move));
+        return last.World;
     }
 
-    private RaftWorld WorldAt(int path)
-    {
-        if (path < _worlds.Count)
-            return _worlds[path];
-        var moves = new Stack<RaftMove>();
-        for (; path >= _worlds.Count; path = _paths[path].Parent)
-            moves.Push(_paths[path].Move);
-        RaftWorld world = _worlds[path].Clone();
-        foreach (RaftMove move in moves)
-            Make(world, move);
-        return world;
-    }
+    private string Describe(Path path) =>
+        path.Parent == 0 ? $"{path.Move}" : $"{Describe(_paths[path.Parent])}, {path.Move}";
 
-    private string PathTo(int path)
-    {
-        var moves = new Stack<RaftMove>();
-        for (; path > 0; path = _paths[path].Parent)
-            moves.Push(_paths[path].Move);
-        return string.Join(", ", moves);
-    }
-
-    private readonly record struct State(int Path, Spent Spent);
-
-    /// <summary>What has happened of all that is bounded.</summary>
-    private readonly record struct Spent(int Proposals, int Crashes, int Repeats, int Ticks, bool IsChanged)
-    {
-        public UInt128 Bits => (UInt128)(ulong)HashOf(this) << 64;
-
-        private static long HashOf(Spent spent)
-        {
-            var hash = default(StateHash);
-            hash.Add((spent.Proposals << 8) | spent.Crashes);
-            hash.Add((spent.Repeats << 8) | spent.Ticks);
-            hash.Add(spent.IsChanged ? 1 : 0);
-            return (long)hash.Value;
-        }
-    }
+    private readonly record struct Path(int Parent, RaftMove Move, RaftSpending Spent);
 }

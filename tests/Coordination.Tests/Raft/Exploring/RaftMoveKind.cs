@@ -13,4 +13,8 @@ internal enum RaftMoveKind : byte
     Propose,
     Change,
     Tick,
+    TimeOut,
+    Read,
+    Snapshot,
+    EndTransfer,
 }

@@ -10,6 +10,7 @@ internal sealed class RaftReplica(RaftWorld world, RaftConfig config, RaftDisk d
 {
     private RaftWorld _world = world;
     private ulong _starts;
+    private UInt128? _sharedFingerprint;
     private Dictionary<long, long> _reads = [];
 
     public byte Id => config.Id;
@@ -37,6 +38,9 @@ internal sealed class RaftReplica(RaftWorld world, RaftConfig config, RaftDisk d
     public Membership? AppliedMembers { get; private set; }
 
     public int OpenReads => _reads.Count;
+
+    /// <summary>A token that no open read has.</summary>
+    public long FreeReadToken => _reads.Keys.DefaultIfEmpty().Max() + 1;
 
     /// <summary>
     /// The configurations by one of which it has committed what it is told to apply: a leader may have begun another
@@ -111,17 +115,14 @@ internal sealed class RaftReplica(RaftWorld world, RaftConfig config, RaftDisk d
         Step(new RaftInput.SnapshotReady(Applied.Index));
     }
 
-    public void AddTo(ref StateHash hash)
+    /// <summary>Returns this replica for another world. It must never change again.</summary>
+    public RaftReplica Share()
     {
-        UInt128 core = Core?.Fingerprint(hasTime: false) ?? 0;
-        hash.Add((long)(core >> 64));
-        hash.Add((long)core);
-        hash.Add((long)State);
-        hash.Add(Writes.Count);
-        Disk.AddTo(ref hash);
-        foreach (RaftOutput.Send send in Writes.SelectMany(write => write.ThenSend.ToArray()))
-            hash.Add(new RaftLetter(Id, send.Peer, send.Message).Hash);
+        _sharedFingerprint ??= Fingerprint();
+        return this;
     }
+
+    public void AddTo(ref StateHash hash) => AddTo(ref hash, _sharedFingerprint ?? Fingerprint());
 
     public override string ToString()
     {
@@ -137,11 +138,36 @@ internal sealed class RaftReplica(RaftWorld world, RaftConfig config, RaftDisk d
     {
         var clone = (RaftReplica)MemberwiseClone();
         clone._world = world;
+        clone._sharedFingerprint = null;
         clone.Core = Core?.Clone();
         clone.Disk = Disk.Clone();
         clone.Writes = [.. Writes];
         clone._reads = new(_reads);
         return clone;
+    }
+
+    private static void AddTo(ref StateHash hash, UInt128 part)
+    {
+        hash.Add((long)(part >> 64));
+        hash.Add((long)part);
+    }
+
+    private UInt128 Fingerprint()
+    {
+        var hash = default(StateHash);
+        AddTo(ref hash, Core?.Fingerprint(hasTime: false) ?? 0);
+        hash.Add((long)State);
+        hash.Add(Writes.Count);
+        Disk.AddTo(ref hash);
+        foreach (RaftOutput.Append write in Writes)
+        {
+            foreach (RaftOutput.Send send in write.ThenSend.Span)
+                hash.Add(new RaftLetter(Id, send.Peer, send.Message).Hash);
+        }
+
+        foreach ((long token, long least) in _reads)
+            hash.Add((token << 32) | least);
+        return hash.Value;
     }
 
     private static string Describe(Member member) => member.Roles switch

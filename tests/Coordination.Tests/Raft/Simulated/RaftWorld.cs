@@ -27,13 +27,14 @@ internal sealed class RaftWorld
             replica.Start();
     }
 
-    private RaftWorld(RaftWorld other)
+    private RaftWorld(RaftWorld other, int changing)
     {
         Seed = other.Seed;
         Network = [.. other.Network];
         SnapshotsUnderWay = [.. other.SnapshotsUnderWay];
         History = other.History.Clone();
-        _replicas = Array.ConvertAll(other._replicas, replica => replica.Clone(this));
+        _replicas = Array.ConvertAll(
+            other._replicas, replica => replica.Id == changing ? replica.Clone(this) : replica.Share());
     }
 
     public ulong Seed { get; }
@@ -106,10 +107,25 @@ internal sealed class RaftWorld
 
     public void EndSnapshots()
     {
-        (byte From, byte To)[] ended = [.. SnapshotsUnderWay];
-        SnapshotsUnderWay.Clear(); // First: each may lead to the next one.
-        foreach ((byte from, byte to) in ended)
-            this[from].Step(new RaftInput.SnapshotSent(to));
+        for (int left = SnapshotsUnderWay.Count; left > 0; left--) // Each may lead to the next one.
+            EndSnapshot(0);
+    }
+
+    /// <summary>Tells a sender that its transfer is over, whether the snapshot has arrived or not.</summary>
+    public void EndSnapshot(int at)
+    {
+        (byte from, byte to) = SnapshotsUnderWay[at];
+        SnapshotsUnderWay.RemoveAt(at);
+        this[from].Step(new RaftInput.SnapshotSent(to));
+    }
+
+    /// <summary>The number of earlier letters that are on the same link.</summary>
+    public int CountLettersBefore(int at)
+    {
+        int count = 0;
+        for (int i = 0; i < at; i++)
+            count += (Network[i].From, Network[i].To) == (Network[at].From, Network[at].To) ? 1 : 0;
+        return count;
     }
 
     public void Tick(int ticks = 1, Func<RaftLetter, bool>? isLost = null)
@@ -122,19 +138,24 @@ internal sealed class RaftWorld
         }
     }
 
-    /// <summary>The same for worlds that look the same from here on, in whatever order messages were sent.</summary>
-    public UInt128 Fingerprint()
+    /// <summary>The same for worlds that look the same from here on.</summary>
+    /// <param name="hasOrder">Whether the order of the letters on a link matters.</param>
+    public UInt128 Fingerprint(bool hasOrder)
     {
         var hash = default(StateHash);
         foreach (RaftReplica replica in _replicas)
             replica.AddTo(ref hash);
         long messages = 0;
-        foreach (RaftLetter letter in Network)
-            messages += letter.Hash;
+        for (int at = 0; at < Network.Count; at++)
+            messages += Network[at].Hash * (hasOrder ? 1 + (2 * CountLettersBefore(at)) : 1);
         hash.Add(messages);
+        hash.Add(SnapshotsUnderWay.Count);
+        foreach ((byte from, byte to) in SnapshotsUnderWay)
+            hash.Add((from << 8) | to);
         History.AddTo(ref hash);
         return hash.Value;
     }
 
-    public RaftWorld Clone() => new(this);
+    /// <summary>Returns a copy in which only one replica may change. It shares the others with this world.</summary>
+    public RaftWorld Fork(int changing) => new(this, changing);
 }

@@ -72,6 +72,8 @@ internal struct Hash128(ulong seed)
             Mixing.Fold(_low ^ Mixing.Second, _high ^ Mixing.Third));
     }
 
+    // A method with stackalloc guards its stack, and copies its arguments for that. Inlined, all callers would.
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private static UInt128 Padded(ReadOnlySpan<byte> bytes)
     {
         Span<byte> padded = stackalloc byte[16];

@@ -60,7 +60,7 @@ internal sealed class ZnodeReader(ulong pathSeed, RecordSegments segments)
             Version = version,
         };
         var znode = new Znode(name, data, header, hasNoData, segments);
-        into.Add(new ReadZnode(more is null ? znode : znode.With(more), acl, newAcl));
+        into.Add(new ReadZnode(more is null ? znode : znode.With(more), parentSlot, acl, newAcl));
         if (newAcl is not null)
             _acls++;
         if (depth == _line.Length)

@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.InteropServices;
 
 namespace Coordination.Tree.Watches;
 
@@ -50,6 +51,7 @@ internal sealed class PathTexts
     private static void Write(char[] ring, uint position, ReadOnlySpan<char> text)
     {
         Span<char> first = FirstPart(ring, position, text.Length);
+        Prefetch.Line(ref MemoryMarshal.GetReference(first), ChangeLog.LinesAhead);
         text[..first.Length].CopyTo(first);
         if (first.Length < text.Length)
             text[first.Length..].CopyTo(ring);

@@ -171,6 +171,16 @@ internal readonly struct Znode
         return bytes[_offset] + bytes[Math.Min(_offset + 64, last)] + bytes[Math.Min(_offset + 128, last)];
     }
 
+    /// <summary>Fetches the same lines as <see cref="Touch"/>, but does not wait for them.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void FetchAhead()
+    {
+        ref ZnodeHeader header = ref Header;
+        Prefetch.Line(ref header, linesAfter: 0);
+        Prefetch.Line(ref header, linesAfter: 1);
+        Prefetch.Line(ref header, linesAfter: 2);
+    }
+
     /// <summary>Whether both refer to the same record. Their extensions may differ.</summary>
     public bool HasRecordOf(Znode other) => _offset == other._offset && Bytes == other.Bytes;
 

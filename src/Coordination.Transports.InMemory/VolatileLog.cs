@@ -11,12 +11,14 @@ internal sealed class VolatileLog(TimeProvider timeProvider, Zxid begin = defaul
     private long _zxid = begin.Value;
     private long _timeMs;
 
+    public CommandClock Clock { get; } = new(timeProvider);
+
     public bool OrdersAtOnce => true;
 
     public bool TryOrder(in Command command, object? origin, out Zxid zxid, out long timeMs)
     {
         // A wall clock may be set back, but the time of commands must not go back.
-        _timeMs = Math.Max(_timeMs, timeProvider.GetUtcNow().ToUnixTimeMilliseconds());
+        _timeMs = Math.Max(_timeMs, Clock.NowMs);
         timeMs = _timeMs;
         zxid = new Zxid(++_zxid);
         return true;

@@ -152,13 +152,14 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         where TWrites : struct, IPlainWrites
     {
         // The data of the writes is valid only until they are taken.
-        if (State.Bodies.AreKept || !writes.IsNext())
+        if (State.Log is not IForgetfulLog log || !writes.IsNext())
             return 0;
 
         int taken = 0;
         EnsembleConnection? woken;
         lock (State.Gate)
         {
+            using CommandClock.Held held = log.Clock.Hold();
             if (State.OrdersAtOnce && WatchedPathCount == 0 && AnswersAtOnce())
             {
                 while (taken < IPlainWrites.MostAtOnce && writes.TryExecute())

@@ -12,9 +12,7 @@ internal sealed class CommandBodies(ICommandLog log)
     private readonly IRequest _set = default(SetDataRequest);
     private readonly IRequest _create = default(CreateRequest);
     private readonly IRequest _delete = default(DeleteRequest);
-
-    /// <summary>Whether requests are kept after their commands.</summary>
-    public bool AreKept { get; } = log is not IForgetfulLog;
+    private readonly bool _areKept = log is not IForgetfulLog;
 
     /// <summary>Returns the object for a request. It is valid until <see cref="Release{T}"/>.</summary>
     public IRequest Take<T>(in T request)
@@ -36,7 +34,7 @@ internal sealed class CommandBodies(ICommandLog log)
 
     private IRequest? Find<T>()
     {
-        if (AreKept)
+        if (_areKept)
             return null;
         if (typeof(T) == typeof(SetDataRequest))
             return _set;

@@ -46,6 +46,8 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
         set => _leads = value;
     }
 
+    public CommandClock Clock { get; } = new(time);
+
     public bool OrdersAtOnce => false;
 
     public bool IsBusy => _begun - Volatile.Read(ref _ended) >= MostCommands
@@ -54,7 +56,7 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     public bool TryOrder(in Command command, object? origin, out Zxid zxid, out long timeMs)
     {
         (zxid, timeMs) = (default, 0);
-        Command timed = command with { TimeMs = time.GetUtcNow().ToUnixTimeMilliseconds() };
+        Command timed = command with { TimeMs = Clock.NowMs };
         ReadOnlyMemory<byte> payload =
             _payloads.Write(new EntryOrigin(replica, _number + 1), timed, stays: _leads && !isAlone);
         (_begun, _begunBytes) = (_begun + 1, _begunBytes + payload.Length);

@@ -2,6 +2,7 @@ using Coordination.Internal;
 using Coordination.Protocol;
 using Coordination.Requests;
 using Coordination.Transports;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.Transports.Tcp.Server;
 
@@ -114,6 +115,27 @@ public sealed class PlainWritesTests
         {
             ZNode znode = await client.GetAsync($"/{i}");
             Assert.Equal(DataOf(i % 2 == 0 ? Znodes + i : i), znode.Data.ToArray());
+        }
+    }
+
+    [Fact]
+    public async Task The_time_of_writes_goes_on_after_a_write_on_the_short_way()
+    {
+        var time = new FakeTimeProvider();
+        await using TcpWorld world = TcpWorld.Start(null, options => options.TimeProvider = time);
+        await using RawClient raw = await RawClient.OpenAsync(world.Server.EndPoint);
+        await using CoordinationClient local = await CoordinationClient.ConnectAsync(world.Ensemble.Transport);
+        for (int i = 0; i < 3; i++)
+        {
+            time.Advance(TimeSpan.FromMilliseconds(1));
+            long createdMs = time.GetUtcNow().ToUnixTimeMilliseconds();
+            await raw.RequestAsync(1, new CreateRequest($"/{i}", Data, Acl.Open, CreateMode.Persistent));
+            await raw.ReadHeaderAsync();
+            time.Advance(TimeSpan.FromMilliseconds(1));
+
+            Stat stat = await local.SetAsync($"/{i}", Data);
+
+            Assert.Equal((createdMs, createdMs + 1), (stat.CtimeMs, stat.MtimeMs));
         }
     }
 

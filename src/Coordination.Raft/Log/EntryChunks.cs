@@ -16,11 +16,20 @@ internal sealed class EntryChunks
     private const int LeastLength = 4;
 
     // All but the last are full.
-    private List<Entry[]> _chunks = [[]];
+    private List<Entry[]> _chunks = [];
 
     // The number of entries that were removed from the first chunk. It has room for that many fewer.
     private int _skipped;
     private bool _mustCopy;
+
+    /// <param name="entries">The first entries, which are copied.</param>
+    public EntryChunks(ReadOnlySpan<Entry> entries = default)
+    {
+        Count = entries.Length;
+        for (; entries.Length > ChunkLength; entries = entries[ChunkLength..])
+            _chunks.Add(entries[..ChunkLength].ToArray());
+        _chunks.Add(entries.ToArray());
+    }
 
     public int Count { get; private set; }
 

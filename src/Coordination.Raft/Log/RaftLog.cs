@@ -13,7 +13,7 @@ internal sealed class RaftLog
 
     private const int LeastCompacted = 768;
 
-    private EntryChunks _entries = new();
+    private EntryChunks _entries;
 
     /// <param name="start">The position before the first entry.</param>
     /// <param name="entries">The entries, without a gap. The log does not change them.</param>
@@ -21,8 +21,14 @@ internal sealed class RaftLog
     {
         Start = start;
         Commit = Applied = start.Index;
-        foreach (Entry entry in entries)
-            Append(entry);
+        LogPosition last = start;
+        foreach (ref readonly Entry entry in entries)
+        {
+            RequireNext(last, entry);
+            last = entry.Position;
+        }
+
+        _entries = new EntryChunks(entries);
     }
 
     private RaftLog(RaftLog other)
@@ -84,8 +90,7 @@ internal sealed class RaftLog
 
     public void Append(Entry entry)
     {
-        RaftInvariantException.Require(entry.Index == LastIndex + 1, "A log has no gap.");
-        RaftInvariantException.Require(entry.Term >= Last.Term, "Terms never decrease along a log.");
+        RequireNext(Last, entry);
         _entries.Add(entry);
     }
 
@@ -204,6 +209,12 @@ internal sealed class RaftLog
             hash.Add((entry.Term << 8) | (byte)entry.Kind);
             hash.Add(entry.Payload.Span);
         }
+    }
+
+    private static void RequireNext(LogPosition last, in Entry entry)
+    {
+        RaftInvariantException.Require(entry.Index == last.Index + 1, "A log has no gap.");
+        RaftInvariantException.Require(entry.Term >= last.Term, "Terms never decrease along a log.");
     }
 
     private int PlaceOf(long index) => (int)(index - Start.Index - 1);

@@ -143,7 +143,7 @@ internal sealed class ApplierActor(
     {
         long bytes = 0;
         int own = 0;
-        foreach (Entry entry in entries)
+        foreach (ref readonly Entry entry in entries)
         {
             if (entry.Kind == EntryKind.Digest)
                 digests.Compare(entry, snapshots.Members);
@@ -173,7 +173,7 @@ internal sealed class ApplierActor(
     /// Returns the command of an entry with its zxid. The commands of this replica's own clients are decoded too, so
     /// all replicas apply the same.
     /// </summary>
-    private LoggedCommand Read(Entry entry, out bool isOwn)
+    private LoggedCommand Read(in Entry entry, out bool isOwn)
     {
         Command command = CommandEntry.Read(entry, _callers, out EntryOrigin origin);
         if (_timeMs - command.TimeMs > MostBehindMs && _behind.Add(origin.Replica))

@@ -329,7 +329,7 @@ internal sealed class CoreActor(
 
     private void Settle(ReadOnlySpan<Entry> entries)
     {
-        foreach (Entry entry in entries)
+        foreach (ref readonly Entry entry in entries)
         {
             Begin(entry.Term);
             EntryOrigin origin = default;

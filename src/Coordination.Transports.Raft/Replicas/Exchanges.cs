@@ -154,7 +154,7 @@ internal sealed class Exchanges(
     public void OnInstalled(long index) => _seen = _leastApplied = index;
 
     /// <summary>Notes that an entry is committed. It may move a session to another replica.</summary>
-    public void OnCommitted(Entry entry, in EntryOrigin origin, ClusterOrigin cluster)
+    public void OnCommitted(in Entry entry, in EntryOrigin origin, ClusterOrigin cluster)
     {
         if (origin.Replica != self && origin.Replica != 0
             && CommandCodec.TryReadAttach(entry.Payload[EntryOrigin.Length..], out AttachSessionRequest attach))

@@ -60,7 +60,7 @@ internal static class Founders
         var first = new Entry(First.Index, First.Term, EntryKind.Members, MembershipCodec.Encode(members));
         HardState state = recovered.HardState with { Term = Math.Max(1, recovered.HardState.Term), Commit = 1 };
         log.Append(new LogWrite(state, null, new[] { first }));
-        recovered = recovered with { HardState = state, Entries = [first] };
+        recovered = recovered with { HardState = state, Entries = new[] { first } };
         return log;
     }
 

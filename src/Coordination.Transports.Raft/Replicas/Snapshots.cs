@@ -43,7 +43,7 @@ internal sealed class Snapshots(
     /// <summary>Notes that the ensemble has applied these entries.</summary>
     public void OnApplied(ReadOnlySpan<Entry> entries)
     {
-        foreach (Entry entry in entries)
+        foreach (ref readonly Entry entry in entries)
         {
             _entries++;
             _bytes += entry.Payload.Length;

@@ -12,17 +12,17 @@ namespace Coordination.Transports.Raft.Storage;
 /// <param name="Entries">All entries after the start, without a gap.</param>
 /// <param name="Warning">A warning about an incomplete batch that was left out; null if there was none.</param>
 internal sealed record RecoveredLog(
-    HardState HardState, LogPosition Start, LogPosition Snapshot, Entry[] Entries, string? Warning)
+    HardState HardState, LogPosition Start, LogPosition Snapshot, ArraySegment<Entry> Entries, string? Warning)
 {
     /// <summary>The last position of the log.</summary>
-    public LogPosition Last => Entries.Length > 0 ? Entries[^1].Position : Start;
+    public LogPosition Last => Entries.Count > 0 ? Entries[^1].Position : Start;
 
     /// <summary>Whether the log has a position, so that its entries continue a snapshot at this position.</summary>
     public bool Holds(LogPosition position)
     {
         long place = position.Index - Start.Index - 1;
         return position == Start
-            || (place >= 0 && place < Entries.Length && Entries[place].Term == position.Term);
+            || (place >= 0 && place < Entries.Count && Entries[(int)place].Term == position.Term);
     }
 
     /// <summary>The entries after a position that the log holds.</summary>

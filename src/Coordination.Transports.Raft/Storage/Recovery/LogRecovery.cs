@@ -16,9 +16,8 @@ internal sealed class LogRecovery
     {
         _storage = directory.Storage;
         int first = Math.Max(0, segments.FindLastIndex(segment => segment.State.Last.Index < firstNeeded));
-        _replay = new LogReplay(segments[first].State);
         long known = Math.Clamp(segments[^1].State.Last.Index - segments[first].State.Last.Index, 0, MostExpected);
-        _replay.Entries.Capacity = (int)(known + (known / 4)); // To grow it would cost a copy, and fresh memory.
+        _replay = new LogReplay(segments[first].State, capacity: (int)(known + (known / 4)));
         _durableBatch = durableBatch;
         Segments = segments;
         Newest = ReadOlder(first);
@@ -61,7 +60,7 @@ internal sealed class LogRecovery
 
     public RecoveredLog ToLog()
     {
-        List<Entry> entries = _replay.Entries;
+        ArraySegment<Entry> entries = _replay.Entries;
         LogPosition start = State.OlderSnapshot;
         if (_replay.FirstIndex > start.Index + 1) // The first segments were only checked.
             start = entries.Count > 0 ? entries[0].Position : State.Last;
@@ -79,7 +78,7 @@ internal sealed class LogRecovery
             hardState with { Commit = commit },
             start,
             State.NewerSnapshot,
-            [.. entries.Skip(covered)],
+            entries[Math.Clamp(covered, 0, entries.Count)..],
             IsTorn ? $"{Newest.Path} ends at offset {Newest.End} in a batch that was never finished." : null);
     }
 

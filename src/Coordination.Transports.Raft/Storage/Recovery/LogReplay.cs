@@ -14,8 +14,15 @@ namespace Coordination.Transports.Raft.Storage;
 /// A process may read hundreds of thousands of records, all at its start. So the methods that read one are optimized
 /// from their first call on.
 /// </remarks>
-internal sealed class LogReplay(LogState start)
+/// <param name="start">The state before the first record.</param>
+/// <param name="capacity">The number of entries that fit without a copy.</param>
+internal sealed class LogReplay(LogState start, int capacity)
 {
+    private const int LeastCapacity = 16;
+
+    // A list would not hand out its array, and a copy of a million entries takes 50 ms.
+    private Entry[] _entries = new Entry[Math.Max(LeastCapacity, capacity)];
+    private int _count;
     private LogState _state = start;
     private string _path = "";
     private int _batchAt;
@@ -23,7 +30,7 @@ internal sealed class LogReplay(LogState start)
     public LogState State => _state;
 
     /// <summary>The entries that were read, without a gap up to the last.</summary>
-    public List<Entry> Entries { get; } = [];
+    public ArraySegment<Entry> Entries => new(_entries, 0, _count);
 
     /// <summary>The index from which on no entry is missing.</summary>
     public long FirstIndex => Entries.Count > 0 ? Entries[0].Index : _state.Last.Index + 1;
@@ -86,7 +93,7 @@ internal sealed class LogReplay(LogState start)
                 break;
             case RecordType.InstalledAt:
                 if (!PlantedBugs.IsOn(PlantedStorageBugs.KeepsReplaced))
-                    Entries.Clear();
+                    _count = 0;
                 _state.InstallSnapshot(new LogPosition(Int64(body), Int64(body[8..])));
                 break;
             case RecordType.End:
@@ -101,7 +108,9 @@ internal sealed class LogReplay(LogState start)
     {
         if (entry.Index != _state.Last.Index + 1)
             throw Damaged($"has entry {entry.Index} after entry {_state.Last.Index}");
-        Entries.Add(entry);
+        if (_count == _entries.Length)
+            Array.Resize(ref _entries, 2 * _count);
+        _entries[_count++] = entry;
         _state.Last = entry.Position;
     }
 
@@ -109,8 +118,7 @@ internal sealed class LogReplay(LogState start)
     {
         if (from <= 0 || from > _state.Last.Index)
             throw Damaged($"truncates {_state.Last.Index} entries from {from} on");
-        int kept = (int)Math.Max(0, from - FirstIndex);
-        Entries.RemoveRange(kept, Entries.Count - kept);
+        _count = (int)Math.Max(0, from - FirstIndex);
         _state.Truncate(from);
     }
 

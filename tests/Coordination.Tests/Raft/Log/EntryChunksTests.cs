@@ -14,7 +14,8 @@ public sealed class EntryChunksTests
     public void It_acts_as_a_list_and_no_change_shows_in_a_slice_or_a_clone() => Cases.ForAll(50, (int seed) =>
     {
         var random = new Random(seed);
-        var (chunks, model) = (new EntryChunks(), new List<long>());
+        List<long> model = [.. Enumerable.Range(0, Draw(random, 2 * Chunk)).Select(_ => ++_made)];
+        var chunks = new EntryChunks([.. model.Select(index => new Entry(index, 1, EntryKind.Command, default))]);
         var slices = new List<(ReadOnlyMemory<Entry> Slice, long[] Indexes)>();
         for (int step = 0; step < 40; step++)
         {

@@ -21,7 +21,7 @@ public sealed class DiskStorageTests : IDisposable
         {
             using DataDirectory directory = OpenMember(_storage);
             using WriteAheadLog log = WriteAheadLog.Open(directory, out RecoveredLog recovered);
-            Assert.Equal((i - 1) * 10, recovered.Entries.Length);
+            Assert.Equal((i - 1) * 10, recovered.Entries.Count);
             log.Append(Write(Entries((i * 10) - 9, i * 10, bytes: 1000)));
         }
     }

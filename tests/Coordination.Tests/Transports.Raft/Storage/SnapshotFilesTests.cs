@@ -181,7 +181,7 @@ public sealed class SnapshotFilesTests
 
         Assert.Equal(new long[] { 7, 8, 9 }, log.After(Six).ToArray().Select(entry => entry.Index));
         Assert.True(log.After(Nine).IsEmpty);
-        Assert.Equal(log.Entries.Length, log.After(Three).Length);
+        Assert.Equal(log.Entries.Count, log.After(Three).Length);
     }
 
     [Fact]

@@ -175,7 +175,7 @@ public sealed class SpareFilesTests : IDisposable
             Assert.All(
                 Directory.GetFiles(_storage.Locate("log"), "*.log"),
                 static segment => Assert.Equal(SegmentBytes, new FileInfo(segment).Length));
-            Assert.Equal(Math.Min(last, 20), recovered.Entries.Length);
+            Assert.Equal(Math.Min(last, 20), recovered.Entries.Count);
 
             log.Append(Write(Entries(last + 1, last + 20, bytes: 1000)));
             Save(directory.Snapshots, log.Last);

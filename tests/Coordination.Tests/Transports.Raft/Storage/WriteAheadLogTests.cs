@@ -110,9 +110,9 @@ public sealed class WriteAheadLogTests
             log.Append(Write(Entries(count + 2, count + 2)));
         });
 
-        Assert.Equal(count + 2, recovered.Entries.Length);
+        Assert.Equal(count + 2, recovered.Entries.Count);
         Assert.All(entries, entry =>
-            Assert.True(entry.Payload.Span.SequenceEqual(recovered.Entries[entry.Index - 1].Payload.Span)));
+            Assert.True(entry.Payload.Span.SequenceEqual(recovered.Entries[(int)entry.Index - 1].Payload.Span)));
     }
 
     [Fact]
@@ -219,7 +219,7 @@ public sealed class WriteAheadLogTests
             log.Append(Write(Entries(4, 4)));
         });
 
-        Assert.Equal(4, recovered.Entries.Length);
+        Assert.Equal(4, recovered.Entries.Count);
     }
 
     [Fact]

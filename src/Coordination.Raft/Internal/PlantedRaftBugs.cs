@@ -18,6 +18,9 @@ internal static class PlantedRaftBugs
     /// <summary>A vote is given to a candidate whose log lacks entries.</summary>
     public const string VotesForOldLogs = "raft: votes for old logs";
 
+    /// <summary>A member that hears its leader grants pre-votes and votes.</summary>
+    public const string DesertsLeader = "raft: deserts a live leader";
+
     /// <summary>After a restart the term is that of the last entry, and the vote is forgotten.</summary>
     public const string ForgetsTerm = "raft: forgets the term on restart";
 

@@ -91,7 +91,7 @@ internal static class Elections
         // A member that hears a leader ignores requests for votes. Otherwise a removed member, or one that the leader
         // cannot reach, would disturb the others (Raft paper §6).
         bool hasLeader = state.Leader != 0 && state.Elapsed < state.Config.ElectionTicks;
-        if (hasLeader && !request.IsTransfer)
+        if (hasLeader && !request.IsTransfer && !PlantedRaftBugs.IsOn(PlantedRaftBugs.DesertsLeader))
             return;
         if (!request.IsPreVote && request.Term > state.Term)
             Following.Follow(state, request.Term, leader: 0);

@@ -12,35 +12,41 @@ namespace Coordination.Simulation.Tests.Raft;
 [Collection(SeedHunt.Alone)]
 public sealed class RaftPlantedBugTests
 {
-    public static TheoryData<string> Bugs => [.. SeedHunt.BugsOf(typeof(PlantedRaftBugs))];
+    // A needless election breaks no safety property, so only the explorer looks for it.
+    public static TheoryData<string> Bugs =>
+        [.. SeedHunt.BugsOf(typeof(PlantedRaftBugs)).Where(bug => bug != PlantedRaftBugs.DesertsLeader)];
 
     [Theory, MemberData(nameof(Bugs))]
     public void A_planted_bug_of_the_core_is_found(string bug) => SeedHunt.Run(bug, seed => RaftRun.Run(seed));
 
     [Theory]
-    [InlineData(PlantedRaftBugs.VotesForOldLogs)]
-    [InlineData(PlantedRaftBugs.VotesTwice)]
-    public void The_explorer_finds_a_planted_bug(string bug) => Find(bug, RaftBounds.AfterCommit, 50_000);
+    [InlineData(PlantedRaftBugs.VotesForOldLogs, "lacks entry")]
+    [InlineData(PlantedRaftBugs.VotesTwice, "votes twice")]
+    public void The_explorer_finds_a_wrong_vote(string bug, string finding) =>
+        Find(bug, RaftBounds.AfterCommit, finding, mostStates: 50_000);
+
+    [Theory]
+    [InlineData(PlantedRaftBugs.VotesForOldLogs, "lacks entry")]
+    [InlineData(PlantedRaftBugs.DesertsLeader, "One time-out began a term")]
+    public void The_explorer_finds_a_wrong_pre_vote(string bug, string finding) =>
+        Find(bug, RaftBounds.WithPreVotes, finding);
 
     [Fact]
-    public void The_explorer_finds_one_of_pre_votes() =>
-        Find(PlantedRaftBugs.VotesForOldLogs, RaftBounds.WithPreVotes, 300_000);
+    public void The_explorer_finds_a_stale_read() =>
+        Find(PlantedRaftBugs.ReadsWithoutRound, RaftBounds.WithRead, "misses what was done");
 
     [Fact]
-    public void The_explorer_finds_one_of_reads() =>
-        Find(PlantedRaftBugs.ReadsWithoutRound, RaftBounds.WithRead, 300_000);
+    public void The_explorer_finds_a_snapshot_that_replaces_later_entries() =>
+        Find(PlantedRaftBugs.InstallsOldSnapshots, RaftBounds.WithSnapshots with { Crashes = 0 }, "never decreases");
 
-    [Fact]
-    public void The_explorer_finds_one_of_snapshots() =>
-        Find(PlantedRaftBugs.InstallsOldSnapshots, RaftBounds.WithSnapshots with { Crashes = 0 }, 300_000);
-
-    private static void Find(string bug, RaftBounds bounds, int mostStates)
+    private static void Find(string bug, RaftBounds bounds, string finding, int mostStates = 300_000)
     {
         using IDisposable planted = SeedHunt.Plant(bug);
 
         var found = Assert.Throws<InvalidOperationException>(() => new RaftExplorer(bounds).Explore(mostStates));
 
         TestLog.Print($"{bug} -> {found.Message}");
+        Assert.Contains(finding, found.Message);
     }
 }
 #endif

@@ -21,10 +21,18 @@ public sealed class ExplorerTests(ITestOutputHelper output)
         Explore(new RaftBounds(3, Terms: 3, 0, 0, 0, Ticks: 1, Messages: 4, members, IsOrderly: true), depth);
 
     [Fact]
-    public void No_order_of_events_loses_a_committed_entry() => Explore(RaftBounds.AfterCommit, depth: 5);
+    public void No_order_of_events_loses_a_committed_entry() =>
+        Explore(RaftBounds.AfterCommit, depth: 5, TestScale.Cases(5_000, quick: 10_000));
 
     [Fact]
-    public void No_order_of_pre_votes_breaks_one_or_lets_a_single_replica_depose_the_leader() =>
+    public void No_order_of_events_is_unsafe_while_members_change_beside_a_proposal_and_a_crash() => ExploreWith(
+        RaftMoveKind.Change,
+        new RaftBounds(3, Terms: 3, Proposals: 1, Crashes: 1, 0, Ticks: 1, Messages: 4, "1 2 3", IsOrderly: true),
+        quickDepth: 5,
+        depth: 9);
+
+    [Fact]
+    public void No_order_of_pre_votes_is_unsafe_or_lets_a_single_replica_depose_the_leader() =>
         ExploreWith(RaftMoveKind.TimeOut, RaftBounds.WithPreVotes, quickDepth: 6, depth: 13);
 
     [Fact]
@@ -32,13 +40,13 @@ public sealed class ExplorerTests(ITestOutputHelper output)
         ExploreWith(RaftMoveKind.Read, RaftBounds.WithRead, quickDepth: 5, depth: 10);
 
     [Fact]
-    public void No_order_of_events_breaks_one_while_snapshots_are_taken_and_sent() =>
+    public void No_order_of_events_is_unsafe_while_snapshots_are_taken_and_sent() =>
         ExploreWith(RaftMoveKind.EndTransfer, RaftBounds.WithSnapshots, quickDepth: 5, depth: 10);
 
     /// <summary>Without crashes, paths are long enough for a snapshot that comes after later entries.</summary>
     [Fact]
     public void No_order_of_events_lets_a_late_snapshot_replace_later_entries() =>
-        ExploreWith(RaftMoveKind.EndTransfer, RaftBounds.WithSnapshots with { Crashes = 0 }, quickDepth: 5, depth: 12);
+        ExploreWith(RaftMoveKind.EndTransfer, RaftBounds.WithSnapshots with { Crashes = 0 }, quickDepth: 6, depth: 13);
 
     /// <summary>Everything that may happen, together; at scale 10 for some minutes.</summary>
     [Fact]

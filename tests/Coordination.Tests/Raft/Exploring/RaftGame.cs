@@ -39,7 +39,9 @@ internal sealed class RaftGame(RaftBounds bounds)
                 continue;
             yield return new RaftMove(RaftMoveKind.Deliver, at);
             yield return new RaftMove(RaftMoveKind.Repeat, at);
-            if (isCrowded) // Before, a lost one is as good as one that is late.
+
+            // Otherwise a lost letter is as good as one that is late.
+            if (isCrowded || (bounds.IsOrderly && HoldsUpOthers(world.Network, at)))
                 yield return new RaftMove(RaftMoveKind.Lose, at);
         }
 
@@ -73,6 +75,9 @@ internal sealed class RaftGame(RaftBounds bounds)
         if (bounds.HasCommitted && spent[RaftMoveKind.TimeOut] == 1 && spent[RaftMoveKind.Crash] == 0)
             Assert.True(world.Replicas.All(replica => replica.Core?.Term == FirstTerm), "One time-out began a term.");
     }
+
+    private static bool HoldsUpOthers(List<RaftLetter> letters, int at) =>
+        letters.FindLastIndex(letter => (letter.From, letter.To) == (letters[at].From, letters[at].To)) > at;
 
     private IEnumerable<RaftMoveKind> MovesOf(RaftReplica replica)
     {

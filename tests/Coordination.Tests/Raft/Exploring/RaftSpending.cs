@@ -6,5 +6,7 @@ internal readonly record struct RaftSpending(ulong Bits)
 {
     public int this[RaftMoveKind kind] => (int)(Bits >> (4 * (int)kind)) & 15;
 
-    public RaftSpending Add(RaftMoveKind kind) => new(Bits + (1ul << (4 * (int)kind)));
+    public RaftSpending Add(RaftMoveKind kind) => (int)kind < 16 && this[kind] < 15
+        ? new(Bits + (1ul << (4 * (int)kind)))
+        : throw new OverflowException($"There are no bits for a further {kind}.");
 }

@@ -3,6 +3,7 @@ using Coordination.Recipes.Containers.Instances;
 using Coordination.Recipes.Containers.Registration;
 using Coordination.Testing;
 using Coordination.Work;
+using static Coordination.Tests.Client.ServedEnsemble;
 
 namespace Coordination.Tests.Recipes.Containers;
 
@@ -19,12 +20,11 @@ internal sealed class AgentWorld(SimulatedProcess process)
     /// <summary>Runs one host against an ensemble without faults.</summary>
     public static async Task RunAsync(Func<AgentWorld, Task> body, CoordinationClientOptions? client = null)
     {
-        await Simulation.RunAsync(1, async simulation =>
+        await Simulation.RunAsync(1, Served(async simulation =>
         {
-            simulation.InMemory();
             simulation.Spawn("agent", process => body(new AgentWorld(process)), client);
             await simulation.RunUntilQuietAsync();
-        });
+        }));
     }
 
     public static ContainerRegistrationOptions OptionsFor(string host) => new()

@@ -1,7 +1,13 @@
 using System.Collections;
 using System.Reflection;
 using Coordination.Tests.Client;
+using Coordination.Tests.Recipes.Containers.Registration;
+using Coordination.Tests.Recipes.Containers.Running;
+using Coordination.Tests.Recipes.Counters;
+using Coordination.Tests.Recipes.Election;
+using Coordination.Tests.Recipes.Naming;
 using Coordination.Tests.Recipes.Placement.Following;
+using Coordination.Tests.Recipes.Pooling;
 using Coordination.Tests.Recipes.WaitingLine;
 
 namespace Coordination.Tests.Recipes;
@@ -21,7 +27,13 @@ public sealed class ReplicatedSuiteTests
 
     // They ask for their ensemble inside a simulation. All others have an InMemoryClient.
     private static readonly HashSet<Type> Simulated =
-        [typeof(BusyServerTests), typeof(TurnWaiterTests), typeof(PlacementClusterTests)];
+    [
+        typeof(BusyServerTests), typeof(TurnWaiterTests), typeof(PlacementClusterTests), typeof(FairnessTests),
+        typeof(OvertimeTests), typeof(OutageTests), typeof(PoolInTimeTests),
+        typeof(ContainerRegistrarTests), typeof(FlappingTests), typeof(SessionTests), typeof(TenantAclTests),
+        typeof(ContainerRunnerTests), typeof(CutOffRunnerTests), typeof(EngineLossReportTests),
+        typeof(HastyRemovalTests), typeof(RunnerObstacleTests),
+    ];
 
     private static readonly Dictionary<string, MethodInfo> All = typeof(ReplicatedSuiteTests).Assembly.GetTypes()
         .Where(type => type.FullName!.StartsWith(Suites, StringComparison.Ordinal) // Not null: it is no parameter.

@@ -2,6 +2,7 @@ using Coordination.Recipes.Containers.Instances;
 using Coordination.Recipes.Containers.Registration;
 using Coordination.Testing;
 using Coordination.Work;
+using static Coordination.Tests.Client.ServedEnsemble;
 
 namespace Coordination.Tests.Recipes.Containers.Registration;
 
@@ -122,13 +123,13 @@ public sealed class SessionTests
     }
 
     /// <summary>Runs an agent, and a reader that notes all changes until the test is over.</summary>
-    private Task RunAsync(Func<Simulation, SimulatedProcess, Task> body) => Simulation.RunAsync(1, async simulation =>
-    {
-        simulation.InMemory();
-        simulation.Spawn("reader", ReadAsync);
-        simulation.Spawn("agent", process => body(simulation, process));
-        await simulation.RunUntilQuietAsync();
-    });
+    private Task RunAsync(Func<Simulation, SimulatedProcess, Task> body) =>
+        Simulation.RunAsync(1, Served(async simulation =>
+        {
+            simulation.Spawn("reader", ReadAsync);
+            simulation.Spawn("agent", process => body(simulation, process));
+            await simulation.RunUntilQuietAsync();
+        }));
 
     private async Task ReadAsync(SimulatedProcess process)
     {

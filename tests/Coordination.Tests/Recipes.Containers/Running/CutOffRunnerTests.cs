@@ -1,5 +1,6 @@
 using Coordination.Recipes.Containers.Running;
 using Coordination.Testing;
+using static Coordination.Tests.Client.ServedEnsemble;
 
 namespace Coordination.Tests.Recipes.Containers.Running;
 
@@ -12,12 +13,11 @@ public sealed class CutOffRunnerTests
     [Fact]
     public Task A_runner_that_was_cut_off_changes_no_report_of_a_later_one() => Simulation.RunAsync(
         1,
-        async simulation =>
+        Served(async simulation =>
         {
-            simulation.InMemory();
             simulation.Spawn("host", process => RunAsync(simulation, process));
             await simulation.RunUntilQuietAsync();
-        });
+        }));
 
     private async Task RunAsync(Simulation simulation, SimulatedProcess process)
     {

@@ -1,6 +1,7 @@
 using Coordination.Recipes.Containers.Running;
 using Coordination.Testing;
 using Coordination.Work;
+using static Coordination.Tests.Client.ServedEnsemble;
 
 namespace Coordination.Tests.Recipes.Containers.Running;
 
@@ -18,14 +19,13 @@ public sealed class HastyRemovalTests
     [Fact]
     public Task A_removal_ends_when_no_container_is_left_and_none_follows() => Simulation.RunAsync(
         1,
-        async simulation =>
+        Served(async simulation =>
         {
-            simulation.InMemory();
             var engine = new FakeEngine(simulation.TimeProvider);
             simulation.Spawn("host", process => KeepAsync(process, engine));
             simulation.Spawn("scheduler", process => AskAsync(process, engine));
             await simulation.RunUntilQuietAsync();
-        });
+        }));
 
     private async Task KeepAsync(SimulatedProcess process, FakeEngine engine)
     {

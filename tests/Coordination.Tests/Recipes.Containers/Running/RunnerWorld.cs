@@ -2,6 +2,7 @@ using Coordination.Recipes.Containers.Engines;
 using Coordination.Recipes.Containers.Running;
 using Coordination.Testing;
 using Coordination.Work;
+using static Coordination.Tests.Client.ServedEnsemble;
 
 namespace Coordination.Tests.Recipes.Containers.Running;
 
@@ -19,12 +20,11 @@ internal sealed class RunnerWorld(SimulatedProcess process)
     /// <summary>Runs one host against an ensemble without faults.</summary>
     public static async Task RunAsync(Func<RunnerWorld, Task> body)
     {
-        await Simulation.RunAsync(1, async simulation =>
+        await Simulation.RunAsync(1, Served(async simulation =>
         {
-            simulation.InMemory();
             simulation.Spawn("host", process => body(new RunnerWorld(process)));
             await simulation.RunUntilQuietAsync();
-        });
+        }));
     }
 
     public static ContainerRunnerOptions Options() => new()

@@ -4,6 +4,7 @@ using Coordination.Recipes.Queues;
 using Coordination.Recipes.WaitingLine;
 using Coordination.Testing;
 using Coordination.Work;
+using static Coordination.Tests.Client.ServedEnsemble;
 
 namespace Coordination.Tests.Recipes.Counters;
 
@@ -24,29 +25,29 @@ public sealed class FairnessTests
     };
 
     [Theory, MemberData(nameof(Kinds))]
-    public Task A_write_over_a_slow_connection_gets_through(string kind) => Simulation.RunAsync(1, async simulation =>
-    {
-        simulation.InMemory();
-        TimeSpan? took = null;
-        for (int i = 0; i < 4; i++)
+    public Task A_write_over_a_slow_connection_gets_through(string kind) =>
+        Simulation.RunAsync(1, Served(async simulation =>
         {
-            simulation.Spawn($"near{i}", process =>
-                WriteAsync(process, kind, () => took is null && simulation.Elapsed < 60 * Second));
-        }
+            TimeSpan? took = null;
+            for (int i = 0; i < 4; i++)
+            {
+                simulation.Spawn($"near{i}", process =>
+                    WriteAsync(process, kind, () => took is null && simulation.Elapsed < 60 * Second));
+            }
 
-        simulation.Spawn("far", async process =>
-        {
-            await process.TimeProvider.DelayAsync(Second);
-            process.Transport.Faults = new Faults { MinLatency = Second / 20, MaxLatency = Second / 17 };
-            TimeSpan began = simulation.Elapsed;
-            await Writes[kind](process.Client);
-            took = simulation.Elapsed - began;
-        });
+            simulation.Spawn("far", async process =>
+            {
+                await process.TimeProvider.DelayAsync(Second);
+                process.Transport.Faults = new Faults { MinLatency = Second / 20, MaxLatency = Second / 17 };
+                TimeSpan began = simulation.Elapsed;
+                await Writes[kind](process.Client);
+                took = simulation.Elapsed - began;
+            });
 
-        await simulation.RunUntilQuietAsync();
+            await simulation.RunUntilQuietAsync();
 
-        Assert.InRange(took!.Value, TimeSpan.Zero, 5 * Second); // Not null: the world is quiet when all have ended.
-    });
+            Assert.InRange(took!.Value, TimeSpan.Zero, 5 * Second); // Not null: the world is quiet when all have ended.
+        }));
 
     private static async Task WriteAsync(SimulatedProcess process, string kind, Func<bool> goesOn)
     {
@@ -58,27 +59,27 @@ public sealed class FairnessTests
     }
 
     [Fact]
-    public Task Room_in_a_full_queue_is_got_over_a_slow_connection() => Simulation.RunAsync(1, async simulation =>
-    {
-        simulation.InMemory();
-        TimeSpan? took = null;
-        bool GoesOn() => took is null && simulation.Elapsed < 60 * Second;
-        for (int i = 0; i < 4; i++)
-            simulation.Spawn($"near{i}", process => FillAsync(process, GoesOn));
-        simulation.Spawn("taker", EmptyAsync);
-        simulation.Spawn("far", async process =>
+    public Task Room_in_a_full_queue_is_got_over_a_slow_connection() =>
+        Simulation.RunAsync(1, Served(async simulation =>
         {
-            await process.TimeProvider.DelayAsync(Second);
-            process.Transport.Faults = new Faults { MinLatency = Second / 20, MaxLatency = Second / 17 };
-            TimeSpan began = simulation.Elapsed;
-            await Small(process).PutAsync(default);
-            took = simulation.Elapsed - began;
-        });
+            TimeSpan? took = null;
+            bool GoesOn() => took is null && simulation.Elapsed < 60 * Second;
+            for (int i = 0; i < 4; i++)
+                simulation.Spawn($"near{i}", process => FillAsync(process, GoesOn));
+            simulation.Spawn("taker", EmptyAsync);
+            simulation.Spawn("far", async process =>
+            {
+                await process.TimeProvider.DelayAsync(Second);
+                process.Transport.Faults = new Faults { MinLatency = Second / 20, MaxLatency = Second / 17 };
+                TimeSpan began = simulation.Elapsed;
+                await Small(process).PutAsync(default);
+                took = simulation.Elapsed - began;
+            });
 
-        await simulation.RunUntilQuietAsync();
+            await simulation.RunUntilQuietAsync();
 
-        Assert.InRange(took!.Value, TimeSpan.Zero, 30 * Second); // Not null: the world is quiet when all have ended.
-    });
+            Assert.InRange(took!.Value, TimeSpan.Zero, 30 * Second); // Not null: all processes have ended.
+        }));
 
     private static DistributedQueue Small(SimulatedProcess process) =>
         process.Client.Queue(Path, new QueueOptions { Capacity = 2 });
@@ -104,12 +105,11 @@ public sealed class FairnessTests
     [InlineData(55, 20)]
     [InlineData(150, 100)] // Each item is gone before the far one can see it.
     public Task An_item_is_got_over_a_slow_connection(int latencyMs, int putMs) =>
-        Simulation.RunAsync(1, simulation => TakeFromAfarAsync(
-            simulation, TimeSpan.FromMilliseconds(latencyMs), TimeSpan.FromMilliseconds(putMs)));
+        Simulation.RunAsync(1, Served(simulation => TakeFromAfarAsync(
+            simulation, TimeSpan.FromMilliseconds(latencyMs), TimeSpan.FromMilliseconds(putMs))));
 
     private static async Task TakeFromAfarAsync(Simulation simulation, TimeSpan latency, TimeSpan putEvery)
     {
-        simulation.InMemory();
         TimeSpan? took = null;
         bool GoesOn() => took is null && simulation.Elapsed < 60 * Second;
         for (int i = 0; i < 4; i++)
@@ -154,41 +154,40 @@ public sealed class FairnessTests
     }
 
     [Fact]
-    public Task A_taker_that_dies_first_in_line_holds_another_up_once() => Simulation.RunAsync(1, async simulation =>
-    {
-        simulation.InMemory();
-        simulation.Spawn("dead", async process =>
+    public Task A_taker_that_dies_first_in_line_holds_another_up_once() =>
+        Simulation.RunAsync(1, Served(async simulation =>
         {
-            await process.Client.Queue(Path).PutManyAsync(new ReadOnlyMemory<byte>[20]);
-            var line = new ContenderLine(process.Client, Path);
-            ContenderPrefix prefix = ContenderNames.Curator(process.Client, TakeRule.Label);
-            Contender place = await line.EnterAsync(prefix, id: "dead", default);
-            var head = new HeadOfLine(line, TakeRule.Label);
-            head.Miss(place);
-            head.Miss(place);
-            await process.TimeProvider.DelayAsync(Second);
-            process.Crash();
-        });
-        TimeSpan took = default;
-        simulation.Spawn("living", async process =>
-        {
-            await process.TimeProvider.DelayAsync(2 * Second);
-            DistributedQueue queue = process.Client.Queue(Path);
-            TimeSpan began = simulation.Elapsed;
-            for (int i = 0; i < 20; i++)
-                await (await queue.TakeAsync()).CompleteAsync();
-            took = simulation.Elapsed - began;
-        });
+            simulation.Spawn("dead", async process =>
+            {
+                await process.Client.Queue(Path).PutManyAsync(new ReadOnlyMemory<byte>[20]);
+                var line = new ContenderLine(process.Client, Path);
+                ContenderPrefix prefix = ContenderNames.Curator(process.Client, TakeRule.Label);
+                Contender place = await line.EnterAsync(prefix, id: "dead", default);
+                var head = new HeadOfLine(line, TakeRule.Label);
+                head.Miss(place);
+                head.Miss(place);
+                await process.TimeProvider.DelayAsync(Second);
+                process.Crash();
+            });
+            TimeSpan took = default;
+            simulation.Spawn("living", async process =>
+            {
+                await process.TimeProvider.DelayAsync(2 * Second);
+                DistributedQueue queue = process.Client.Queue(Path);
+                TimeSpan began = simulation.Elapsed;
+                for (int i = 0; i < 20; i++)
+                    await (await queue.TakeAsync()).CompleteAsync();
+                took = simulation.Elapsed - began;
+            });
 
-        await simulation.RunUntilQuietAsync();
+            await simulation.RunUntilQuietAsync();
 
-        Assert.InRange(took, Second, 2 * Second);
-    });
+            Assert.InRange(took, Second, 2 * Second);
+        }));
 
     [Fact]
-    public Task Whoever_dies_in_line_holds_nobody_up_for_long() => Simulation.RunAsync(1, async simulation =>
+    public Task Whoever_dies_in_line_holds_nobody_up_for_long() => Simulation.RunAsync(1, Served(async simulation =>
     {
-        simulation.InMemory();
         simulation.Spawn("dead", async process =>
         {
             await process.Client.Counter(Path).AddAsync(1);
@@ -210,5 +209,5 @@ public sealed class FairnessTests
         await simulation.RunUntilQuietAsync();
 
         Assert.InRange(took, Second, 3 * Second);
-    });
+    }));
 }

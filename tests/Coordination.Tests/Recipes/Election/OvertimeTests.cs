@@ -3,6 +3,7 @@ using Coordination.Testing;
 using Coordination.Tests.Hosting;
 using Coordination.Work;
 using Microsoft.Extensions.Logging;
+using static Coordination.Tests.Client.ServedEnsemble;
 
 namespace Coordination.Tests.Recipes.Election;
 
@@ -17,9 +18,8 @@ public sealed class OvertimeTests
         using ILoggerFactory logs = LoggerFactory.Create(builder => builder.AddProvider(log));
         var options = new ElectionOptions { Id = "a", LoggerFactory = logs };
 
-        await Simulation.RunAsync(1, async simulation =>
+        await Simulation.RunAsync(1, Served(async simulation =>
         {
-            simulation.InMemory();
             simulation.Spawn("a", process => process.Client.Election("/election", options).RunAsLeaderAsync(
                 async (_, _) =>
                 {
@@ -27,7 +27,7 @@ public sealed class OvertimeTests
                     await process.TimeProvider.DelayAsync(TimeSpan.FromHours(1), CancellationToken.None);
                 }));
             await simulation.TimeProvider.DelayAsync(TimeSpan.FromMinutes(1));
-        });
+        }));
 
         Assert.Contains("still runs after 10 s", await log.NextAsync(WorkGoesOn), StringComparison.Ordinal);
     }

@@ -2,6 +2,7 @@ using Coordination.Recipes.Naming;
 using Coordination.Recipes.Naming.Choosing;
 using Coordination.Testing;
 using Coordination.Work;
+using static Coordination.Tests.Client.ServedEnsemble;
 
 namespace Coordination.Tests.Recipes.Naming;
 
@@ -14,9 +15,8 @@ public sealed class OutageTests
     [InlineData(10)]
     [InlineData(60)] // The resolver's own session outlives the outage.
     public Task Instances_are_chosen_until_they_are_registered_again(int sessionSeconds) =>
-        Simulation.RunAsync(1, async simulation =>
+        Simulation.RunAsync(1, Served(async simulation =>
         {
-            simulation.InMemory();
             SimulatedProcess[] instances =
                 [.. Enumerable.Range(0, 5).Select(i => simulation.Spawn($"{i}", ServeAsync))];
             SimulatedProcess web = simulation.Spawn(
@@ -34,7 +34,7 @@ public sealed class OutageTests
                 simulation.Heal(process);
 
             await simulation.RunUntilQuietAsync();
-        });
+        }));
 
     private static async Task ServeAsync(SimulatedProcess process)
     {
@@ -49,15 +49,19 @@ public sealed class OutageTests
         await using ServiceResolver resolver = await process.Client.Services().ResolveAsync("orders");
         bool wasEmpty = false;
         string last = "";
+        int repeats = 0;
         while (process.Simulation.Elapsed < 60 * Second)
         {
             Assert.True(resolver.TryPick(out ServicePick? pick));
             wasEmpty |= resolver.View.Instances.Count == 0;
             Assert.True(process.Simulation.Elapsed < 50 * Second || pick.Instance.Address != dead.Name);
-            Assert.NotEqual(last, last = pick.Instance.Id); // No herd runs to the first that is back.
+            repeats += pick.Instance.Id == last ? 1 : 0;
+            last = pick.Instance.Id;
             await process.TimeProvider.DelayAsync(Second / 100);
         }
 
+        // No herd runs to the first that is back. The turns shift once, when the dead instance is dropped.
+        Assert.InRange(repeats, 0, 1);
         Assert.True(wasEmpty); // Else nothing is shown by this.
     }
 

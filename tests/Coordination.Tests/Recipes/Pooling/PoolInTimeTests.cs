@@ -1,6 +1,7 @@
 using Coordination.Recipes.Pooling;
 using Coordination.Testing;
 using Coordination.Work;
+using static Coordination.Tests.Client.ServedEnsemble;
 
 namespace Coordination.Tests.Recipes.Pooling;
 
@@ -49,9 +50,8 @@ public sealed class PoolInTimeTests
     });
 
     private static Task SweepAsync(Func<Simulation, SimulatedProcess, ResourcePool, Task> body) =>
-        Simulation.SweepAsync(20, async simulation =>
+        Simulation.SweepAsync(20, Served(async simulation =>
         {
-            simulation.InMemory();
             simulation.Spawn("a", async process =>
             {
                 ResourcePool pool = process.Client.ResourcePool(Path);
@@ -59,7 +59,7 @@ public sealed class PoolInTimeTests
                 await body(simulation, process, pool);
             });
             await simulation.RunUntilQuietAsync();
-        });
+        }));
 
     private static HostOffer Host(long cpu) => new() { Name = "h", Capacity = BuiltPool.Cpu(cpu) };
 }

@@ -6,7 +6,7 @@ namespace Coordination.Tree;
 /// <summary>Asks the processor to fetch memory that will soon be used, and does not wait for it.</summary>
 /// <remarks>
 /// The instruction is only a hint. It does no harm after the end of an array, or if the garbage collector has moved the
-/// array. Other processors than x86 get no hint.
+/// array. Processors other than x86 get no hint.
 /// </remarks>
 internal static unsafe class Prefetch
 {

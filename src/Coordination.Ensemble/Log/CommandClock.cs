@@ -2,7 +2,7 @@ namespace Coordination.Ensemble;
 
 /// <summary>The wall clock from which a log takes the times of commands. Guarded by the ensemble's exclusion.</summary>
 /// <remarks>
-/// Reading the clock is 4 % of a set over TCP, so writes that arrive together share one reading. It lies between the
+/// Reading the clock is 3 % of a set over TCP, so writes that arrive together share one reading. It lies between the
 /// arrival and the answer of each of them.
 /// </remarks>
 internal sealed class CommandClock(TimeProvider time)
@@ -12,7 +12,7 @@ internal sealed class CommandClock(TimeProvider time)
     /// <summary>The time in milliseconds since the Unix epoch.</summary>
     public long NowMs => _heldMs ?? time.GetUtcNow().ToUnixTimeMilliseconds();
 
-    /// <summary>Keeps the present time until the result is disposed.</summary>
+    /// <summary>Keeps the present time until the result is disposed. Holds do not nest.</summary>
     public Held Hold()
     {
         _heldMs = NowMs;

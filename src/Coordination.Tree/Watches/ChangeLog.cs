@@ -16,8 +16,8 @@ public sealed class ChangeLog
     public const long DefaultBytes = 16 << 20;
 
     /// <summary>
-    /// The rings are larger than the processor's fast caches. A set waits for them for 4 % of its time, unless their
-    /// next lines are fetched ahead.
+    /// The distance at which the rings are fetched ahead, in cache lines. They are larger than the processor's fast
+    /// caches, and a set would wait for them for 3 % of its time.
     /// </summary>
     internal const int LinesAhead = 4;
 

@@ -12,13 +12,13 @@ public sealed class DamagedFilesTests : IDisposable
 
     private static readonly int ByteStep = TestScale.Factor >= 10 ? 1 : 101;
 
-    private readonly string _folder =
-        Path.Combine(Directory.Exists(InMemory) ? InMemory : Path.GetTempPath(), $"coordination-{Guid.NewGuid():N}");
+    private readonly string _folder = Directory.CreateDirectory(Path.Combine(
+        Directory.Exists(InMemory) ? InMemory : Path.GetTempPath(), $"coordination-{Guid.NewGuid():N}")).FullName;
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public void After_a_change_of_any_byte_a_directory_is_whole_or_refused()
+    public void After_a_change_of_any_byte_a_log_is_whole_or_refused()
     {
         SimulatedDisk whole = DamagedLog.Fill(SegmentBytes, writes: 12, entryBytes: 400);
         string expected = Describe(DamagedLog.Open(whole.Copy()));
@@ -43,8 +43,7 @@ public sealed class DamagedFilesTests : IDisposable
 
     private void Save(SimulatedDisk disk)
     {
-        if (Directory.Exists(_folder))
-            Directory.Delete(_folder, recursive: true);
+        Directory.Delete(_folder, recursive: true);
         Directory.CreateDirectory(Path.Combine(_folder, SegmentName.Directory));
         foreach ((string name, SimulatedFile file) in disk.Files)
             File.WriteAllBytes(Path.Combine(_folder, name), file.Bytes);

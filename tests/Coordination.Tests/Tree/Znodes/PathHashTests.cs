@@ -22,7 +22,7 @@ public sealed class PathHashTests
     }
 
     [Fact]
-    public void The_same_holds_for_long_paths() => Cases.ForAll(200, (ulong root, byte[] lengths) =>
+    public void The_hash_of_a_long_path_is_that_of_its_names() => Cases.ForAll(200, (ulong root, byte[] lengths) =>
     {
         string path = "/" + string.Join('/', lengths.Select(length => new string('n', length)));
 

@@ -15,7 +15,7 @@ public sealed class WriteAheadLogTests
     {
         RecoveredLog log = Reopen(_ => { });
 
-        Assert.Empty(log.Entries);
+        Assert.Empty(log.Entries.ToArray());
         Assert.Equal(default, log.HardState);
         Assert.Equal(default, log.Last);
     }

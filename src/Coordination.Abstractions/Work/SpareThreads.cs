@@ -9,32 +9,49 @@ namespace Coordination.Work;
 /// </summary>
 /// <remarks>
 /// Only one thread starts at a time. When it runs, it starts the next one if items still wait. So a thousand short
-/// items need a few threads, and a thousand items that block get a thousand threads.
+/// items need a few threads, and a thousand items that block get a thousand threads. The thread that has worked last is
+/// woken first, so that steady work does not keep all of them alive.
 /// </remarks>
-internal static class SpareThreads
+/// <param name="longestIdle">The time without an item after which a thread ends.</param>
+internal sealed class SpareThreads(TimeSpan longestIdle)
 {
-    private static readonly TimeSpan LongestIdle = TimeSpan.FromSeconds(10);
+    private readonly Lock _gate = new();
+    private readonly Queue<IThreadPoolWorkItem> _waiting = [];
+    private readonly List<AutoResetEvent> _idle = [];
+    private int _threads;
+    private int _woken; // The threads that are not idle any more, and have not looked for an item yet.
+    private bool _isStarting;
 
-    private static readonly object Gate = new(); // Not a Lock: threads wait on it.
-    private static readonly Queue<IThreadPoolWorkItem> Waiting = [];
-    private static int _threads;
-    private static int _free;
-    private static bool _isStarting;
-
-    public static void Post(IThreadPoolWorkItem item)
+    public void Post(IThreadPoolWorkItem item)
     {
-        lock (Gate)
+        AutoResetEvent? idle;
+        lock (_gate)
         {
-            Waiting.Enqueue(item);
-            Monitor.Pulse(Gate);
-            StartIfNeeded();
+            _waiting.Enqueue(item);
+            idle = FindThread();
         }
+
+        idle?.Set(); // Not under the lock: the woken thread often runs at once, and would wait for it.
     }
 
     // The caller holds the lock.
-    private static void StartIfNeeded()
+    private AutoResetEvent? FindThread()
     {
-        if (_isStarting || Waiting.Count <= _free)
+        if (_waiting.Count > _woken && _idle is [.., AutoResetEvent idle])
+        {
+            _idle.RemoveAt(_idle.Count - 1);
+            _woken++;
+            return idle;
+        }
+
+        StartIfNeeded();
+        return null;
+    }
+
+    // The caller holds the lock.
+    private void StartIfNeeded()
+    {
+        if (_isStarting || _waiting.Count <= _woken)
             return;
         try
         {
@@ -47,41 +64,52 @@ internal static class SpareThreads
             // The system allows no more threads. One of the existing threads takes the items. If there is none, the
             // pool does.
             _isStarting = false;
-            while (_threads == 0 && Waiting.TryDequeue(out IThreadPoolWorkItem? item))
+            while (_threads == 0 && _waiting.TryDequeue(out IThreadPoolWorkItem? item))
                 ThreadPool.UnsafeQueueUserWorkItem(item, preferLocal: false);
         }
     }
 
-    private static void Run()
+    private void Run()
     {
-        bool isNew = true;
-        while (TryTake(isNew, out IThreadPoolWorkItem? item))
+        using var alarm = new AutoResetEvent(initialState: false);
+        lock (_gate)
+            (_isStarting, _woken) = (false, _woken + 1);
+        do
         {
-            isNew = false;
-            item.Execute();
+            for (bool isWoken = true; TryTake(alarm, isWoken, out IThreadPoolWorkItem? item); isWoken = false)
+                item.Execute();
+        }
+        while (TryWait(alarm));
+    }
+
+    /// <summary>Takes an item. Returns false if there is none; the thread is idle then.</summary>
+    private bool TryTake(AutoResetEvent alarm, bool isWoken, [NotNullWhen(true)] out IThreadPoolWorkItem? item)
+    {
+        lock (_gate)
+        {
+            if (isWoken)
+                _woken--;
+            if (!_waiting.TryDequeue(out item))
+                _idle.Add(alarm);
+            StartIfNeeded();
+            return item is not null;
         }
     }
 
-    /// <summary>Waits for an item. Returns false if the thread was idle for too long and has to end.</summary>
-    private static bool TryTake(bool isNew, [NotNullWhen(true)] out IThreadPoolWorkItem? item)
+    /// <summary>Waits to be woken. Returns false if the thread was idle for too long and has to end.</summary>
+    private bool TryWait(AutoResetEvent alarm)
     {
-        lock (Gate)
+        if (alarm.WaitOne(longestIdle))
+            return true;
+        lock (_gate)
         {
-            if (isNew)
-                _isStarting = false;
-            while (!Waiting.TryDequeue(out item))
+            if (_idle.Remove(alarm))
             {
-                _free++;
-                bool isWoken = Monitor.Wait(Gate, LongestIdle);
-                _free--;
-                if (isWoken || Waiting.Count > 0)
-                    continue;
                 _threads--;
                 return false;
             }
-
-            StartIfNeeded();
-            return true;
         }
+
+        return alarm.WaitOne(); // It is being woken just now.
     }
 }

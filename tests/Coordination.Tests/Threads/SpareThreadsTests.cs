@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Coordination.Work;
 
 namespace Coordination.Tests.Threads;
@@ -32,6 +33,44 @@ public sealed class SpareThreadsTests
 
         isDone.Wait(Stop);
         Assert.False(isOfPool);
+    }
+
+    [Fact]
+    public void Steady_work_does_not_keep_the_threads_of_a_burst_alive()
+    {
+        const int Items = 20;
+        var spare = new SpareThreads(longestIdle: TimeSpan.FromMilliseconds(200));
+        Thread[] burst = RunTogether(spare, Items);
+
+        while (burst.Count(thread => thread.IsAlive) > Items / 2)
+            RunTogether(spare, 1);
+    }
+
+    [Fact]
+    public void No_item_is_lost_while_idle_threads_end()
+    {
+        var spare = new SpareThreads(longestIdle: TimeSpan.Zero);
+
+        for (int round = 0; round < 200; round++)
+            Assert.Equal(3, RunTogether(spare, 3).Distinct().Count());
+    }
+
+    /// <summary>Runs items that wait for each other, and returns their threads.</summary>
+    private static Thread[] RunTogether(SpareThreads spare, int items)
+    {
+        ConcurrentQueue<Thread> threads = [];
+        var together = new Barrier(items + 1); // Not disposed: the items may leave it after this thread.
+        for (int i = 0; i < items; i++)
+        {
+            spare.Post(new Item(() =>
+            {
+                threads.Enqueue(Thread.CurrentThread);
+                together.SignalAndWait(CancellationToken.None);
+            }));
+        }
+
+        together.SignalAndWait(Stop);
+        return [.. threads];
     }
 
     private sealed class Item(Action action) : IThreadPoolWorkItem

@@ -93,6 +93,8 @@ public sealed class RaftReplica : IAsyncDisposable
         // Once the directory has an identity, its restoration cannot be repeated.
         if (options.Peers.Count > 0 && FoundingTree.AwaitsFirstStart(new DiskStorage(options.Directory)))
             new TcpPeers(options, NullLogger.Instance).CheckOwnAddress();
+        if (options.Peers.Count > 0)
+            Rehearsal.Begin();
         return new RaftReplica(RunningReplica.Start(options));
     }
 

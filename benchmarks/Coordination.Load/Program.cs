@@ -7,7 +7,7 @@ using Coordination.Load.Servers;
 const string Usage = """
     run      one load:   --operation get|synced-get|set|exists|create|mix|sessions|events --client raw|ours|bare|java
                          --server ours|ours-durable|ours-cluster|ours-aot|ours-durable-aot|bare|bare-durable
-                                  |zk|zk-memory|zk-cluster|etcd-cluster|ADDRESS:PORT[,…]
+                                  |bare-cluster|zk|zk-memory|zk-cluster|etcd-cluster|ADDRESS:PORT[,…]
                          --connections N --depth N --size BYTES --znodes N --read-percent N --rate N --burst N
                          --warm-up SECONDS --seconds SECONDS --rounds N
     compare  ratios:     --only NAME[,…] --rounds N --seconds SECONDS --warm-up SECONDS --first-warm-up SECONDS

@@ -37,6 +37,7 @@ internal static class CommonFlags
             "ours-durable-aot" => ServerKind.OursDurableAot,
             "bare" => ServerKind.Bare,
             "bare-durable" => ServerKind.BareDurable,
+            "bare-cluster" => ServerKind.BareCluster,
             "zk" => ServerKind.ZooKeeper,
             "zk-memory" => ServerKind.ZooKeeperInMemory,
             "ours-cluster" => ServerKind.OursCluster,

@@ -55,7 +55,8 @@ internal sealed class ClusterComparison(string name, ServerKind[] rivals, params
             Measured = context.Measured,
             Rate = load.IsAtHalf ? (int)(least / 2) : 0,
         };
-        var board = new Scoreboard(scenario, clusters[0].Name);
+        string? bare = rivals[^1] == ServerKind.BareCluster ? clusters[^1].Name : null;
+        var board = new Scoreboard(scenario, clusters[0].Name, best: bare);
         for (int round = 0; round < context.Rounds; round++)
         {
             foreach (LoadServer cluster in clusters)

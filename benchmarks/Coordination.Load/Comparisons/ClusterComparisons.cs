@@ -22,7 +22,7 @@ internal static class ClusterComparisons
     [
         new ClusterComparison("cluster-set", Others, [.. Sets(Small), .. Sets(Large)]),
         new ClusterComparison(
-            "cluster-half", [ServerKind.ZooKeeperCluster],
+            "cluster-half", [ServerKind.ZooKeeperCluster, ServerKind.BareCluster],
             new ClusterLoad("10×100", Sets(10, 100, Small), new Bar(Figures.P99Us, 0.3, IsMost: true))
             {
                 IsAtHalf = true,

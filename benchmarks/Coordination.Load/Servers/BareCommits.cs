@@ -14,6 +14,7 @@ internal sealed class BareCommits
 {
     private readonly BareLog _log;
     private readonly BareSegments? _segments;
+    private readonly BareFollowers? _followers;
     private readonly bool _hasThread;
     private readonly object _gate = new();
     private readonly ConcurrentQueue<BareBatch> _durable = [];
@@ -28,7 +29,8 @@ internal sealed class BareCommits
     /// <param name="wake">Wakes the server's thread after a sync by a second thread.</param>
     public BareCommits(string folder, BareSyncs syncs, Action wake)
     {
-        (_log, _hasThread) = (new BareLog(folder), syncs != BareSyncs.InTurn);
+        (_log, _hasThread) = (new BareLog(folder), syncs is BareSyncs.Apart or BareSyncs.WithSegments);
+        _followers = syncs == BareSyncs.Replicated ? new BareFollowers(folder) : null;
         _segments = syncs == BareSyncs.WithSegments ? new BareSegments(folder) : null;
         if (_hasThread)
             new Thread(() => SyncForEver(wake)) { IsBackground = true }.Start();
@@ -79,10 +81,12 @@ internal sealed class BareCommits
             (batch, _filling) = (_filling, _spare.TryDequeue(out BareBatch? spare) ? spare : new BareBatch());
         }
 
+        _followers?.Send(batch.Requests);
         long began = Stopwatch.GetTimestamp();
         _log.Commit(batch.Requests);
         (_records, _syncs, _syncing) = (_records + batch.Count, _syncs + 1, _syncing + Stopwatch.GetElapsedTime(began));
         _segments?.Use(batch.Requests.Length);
+        _followers?.WaitForOne();
         _durable.Enqueue(batch);
     }
 }

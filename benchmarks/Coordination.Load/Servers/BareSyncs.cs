@@ -11,4 +11,7 @@ internal enum BareSyncs
 
     /// <summary>The same, and a third thread prepares new files: see <see cref="Disks.BareSegments"/>.</summary>
     WithSegments,
+
+    /// <summary>As <see cref="InTurn"/>, and one of two <see cref="BareFollowers"/> must have synced too.</summary>
+    Replicated,
 }

@@ -100,7 +100,7 @@ internal sealed class LoadServer : IAsyncDisposable
         var server = new LoadServer(NameOf(kind, parent), endPoint, Run(start, folder))
         {
             HasZnodes = kind is not (ServerKind.Bare or ServerKind.BareDurable or ServerKind.BareDurableApart
-                or ServerKind.BareDurableWithSegments),
+                or ServerKind.BareDurableWithSegments or ServerKind.BareCluster),
             DataDirectory = ServerProgram.DataDirectory(folder.FullName),
         };
         if (!server.WaitForSession(began))
@@ -192,6 +192,7 @@ internal sealed class LoadServer : IAsyncDisposable
         ServerKind.BareDurable => $"bare server on {data.TrimEnd('/')}",
         ServerKind.BareDurableApart => "bare server, two threads",
         ServerKind.BareDurableWithSegments => "bare server, segments",
+        ServerKind.BareCluster => "bare ×3",
         _ => $"ZooKeeper on {data.TrimEnd('/')}",
     };
 

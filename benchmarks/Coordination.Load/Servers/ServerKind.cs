@@ -27,6 +27,9 @@ internal enum ServerKind
     /// <summary>The same, and it fills new files with zeros as fast as its log grows.</summary>
     BareDurableWithSegments,
 
+    /// <summary>A durable <see cref="BareServer"/> with two <see cref="BareFollowers"/> in its process.</summary>
+    BareCluster,
+
     /// <summary>A single Apache ZooKeeper, with its data on the file system of temporary files.</summary>
     ZooKeeper,
 

@@ -25,6 +25,7 @@ internal static class ServerProgram
         ServerKind.BareDurable => Bare(options.Plan, port, folder),
         ServerKind.BareDurableApart => Bare(options.Plan, port, folder, nameof(BareSyncs.Apart)),
         ServerKind.BareDurableWithSegments => Bare(options.Plan, port, folder, nameof(BareSyncs.WithSegments)),
+        ServerKind.BareCluster => Bare(options.Plan, port, folder, nameof(BareSyncs.Replicated)),
         _ => Quiet("java", ZooKeeperArguments(options, port, folder)),
     };
 

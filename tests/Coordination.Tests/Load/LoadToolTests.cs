@@ -35,6 +35,7 @@ public sealed class LoadToolTests
     [InlineData("bare", "mix")]
     [InlineData("bare", "create")]
     [InlineData("bare-durable", "mix")]
+    [InlineData("bare-cluster", "set")]
     public async Task A_bare_server_answers_many_requests_at_once_without_an_error(string server, string operation)
     {
         SampleRun run = await SampleRun.OfBenchmarkAsync(

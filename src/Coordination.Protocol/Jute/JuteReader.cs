@@ -128,7 +128,8 @@ public ref struct JuteReader
         return true;
     }
 
-    private ReadOnlySpan<byte> Take(int count)
+    /// <summary>Reads a number of bytes without a copy. Returns none if fewer are left.</summary>
+    internal ReadOnlySpan<byte> Take(int count)
     {
         if (count > Remaining)
         {

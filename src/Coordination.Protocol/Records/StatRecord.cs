@@ -23,16 +23,20 @@ internal static class StatRecord
         BinaryPrimitives.WriteInt64BigEndian(target[60..], stat.Pzxid.Value);
     }
 
-    public static Stat ReadStat(this ref JuteReader reader) => new(
-        Czxid: new(reader.ReadInt64()),
-        Mzxid: new(reader.ReadInt64()),
-        CtimeMs: reader.ReadInt64(),
-        MtimeMs: reader.ReadInt64(),
-        Version: reader.ReadInt32(),
-        Cversion: reader.ReadInt32(),
-        Aversion: reader.ReadInt32(),
-        EphemeralOwner: new(reader.ReadInt64()),
-        DataLength: reader.ReadInt32(),
-        NumChildren: reader.ReadInt32(),
-        Pzxid: new(reader.ReadInt64()));
+    public static Stat ReadStat(this ref JuteReader reader)
+    {
+        ReadOnlySpan<byte> source = reader.Take(Length);
+        return source.Length < Length ? default : new Stat(
+            Czxid: new(BinaryPrimitives.ReadInt64BigEndian(source)),
+            Mzxid: new(BinaryPrimitives.ReadInt64BigEndian(source[8..])),
+            CtimeMs: BinaryPrimitives.ReadInt64BigEndian(source[16..]),
+            MtimeMs: BinaryPrimitives.ReadInt64BigEndian(source[24..]),
+            Version: BinaryPrimitives.ReadInt32BigEndian(source[32..]),
+            Cversion: BinaryPrimitives.ReadInt32BigEndian(source[36..]),
+            Aversion: BinaryPrimitives.ReadInt32BigEndian(source[40..]),
+            EphemeralOwner: new(BinaryPrimitives.ReadInt64BigEndian(source[44..])),
+            DataLength: BinaryPrimitives.ReadInt32BigEndian(source[52..]),
+            NumChildren: BinaryPrimitives.ReadInt32BigEndian(source[56..]),
+            Pzxid: new(BinaryPrimitives.ReadInt64BigEndian(source[60..])));
+    }
 }

@@ -41,6 +41,7 @@ internal sealed class SimulatedCluster : IServers
         Network = new SimulatedNetwork(simulation)
         {
             BreakChance = mix.Disconnect / MessagesPerRequest,
+            StrayChance = mix.StrayMessage,
             Latency = DrawLatency,
         };
         SeededRandom losses = simulation.Random.Fork("lost entries");
@@ -119,7 +120,7 @@ internal sealed class SimulatedCluster : IServers
     public void StopFaults()
     {
         Mix = Testing.Faults.None;
-        Network.BreakChance = 0;
+        Network.BreakChance = Network.StrayChance = 0;
         Network.Heal();
         _replacements?.Stop();
         foreach (SimulatedReplica replica in _replicas)

@@ -18,6 +18,12 @@ internal sealed class SimulatedNetwork(Simulation simulation)
     /// <summary>The probability, at each message, that a link breaks.</summary>
     public double BreakChance { get; set; }
 
+    /// <summary>
+    /// The probability that a copy of a message arrives out of order, up to five seconds later. It also arrives if the
+    /// link has broken or the sender has ended.
+    /// </summary>
+    public double StrayChance { get; set; }
+
     /// <summary>Draws the latency of a message.</summary>
     public Func<SeededRandom, TimeSpan> Latency { get; set; } =
         static random => random.NextTime(TimeSpan.Zero, TimeSpan.FromMilliseconds(3));
@@ -27,6 +33,9 @@ internal sealed class SimulatedNetwork(Simulation simulation)
 
     /// <summary>Returns whether a single message to a replica is lost.</summary>
     public Func<byte, PeerMessage, bool> Loses { get; set; } = static (_, _) => false;
+
+    /// <summary>Returns what a replica gets in place of a message.</summary>
+    public Func<byte, PeerMessage, PeerMessage> Changes { get; set; } = static (_, message) => message;
 
     /// <summary>Called with the sender, the receiver and the content of each message, even if it is lost.</summary>
     public Action<byte, byte, PeerMessage>? Sent { get; set; }
@@ -107,11 +116,31 @@ internal sealed class SimulatedNetwork(Simulation simulation)
         public void Execute()
         {
             (ReplicaIdentity self, PeerMessage message) = _underWay.Dequeue();
-            if (IsBroken || !network.IsOpen(from, to) || network.Loses(to.Id, message))
-                return;
+            if (network._random.Chance(network.StrayChance))
+                Stray(self, message);
+            if (!IsBroken && network.IsOpen(from, to) && !network.Loses(to.Id, message))
+                Hand(self, message);
+        }
+
+        private void Stray(ReplicaIdentity self, PeerMessage message)
+        {
+            TimeSpan most = TimeSpan.FromMilliseconds(network._random.Chance(0.5) ? 20 : 5_000);
+            to.Time.Post(new ActionWorkItem(Arrive), network._random.NextTime(TimeSpan.Zero, most));
+
+            void Arrive()
+            {
+                // It would ask for a lost directory to be added, which then only an operator can remove.
+                bool isOfLost = !self.HasJoined && !network._stations.Contains(from);
+                if (network._stations.Contains(to) && !isOfLost)
+                    Hand(self, message);
+            }
+        }
+
+        private void Hand(ReplicaIdentity self, PeerMessage message)
+        {
             try
             {
-                to.Receiver?.OnMessage(self, message);
+                to.Receiver?.OnMessage(self, network.Changes(to.Id, message));
             }
             catch (ProcessStoppedException)
             {

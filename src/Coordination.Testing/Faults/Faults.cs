@@ -196,6 +196,9 @@ public sealed class Faults
     /// </summary>
     internal TimeSpan SlowestApplying { get; set; }
 
+    /// <summary>See <see cref="SimulatedNetwork.StrayChance"/>. A swarm does not vary it.</summary>
+    internal double StrayMessage { get; set; }
+
     /// <summary>Draws the mix of one seed. Without <see cref="IsSwarm"/> the mix is a copy of these faults.</summary>
     public Faults DrawMix(SeededRandom random)
     {

@@ -108,6 +108,8 @@ internal sealed class Exchanges(
 
     public void OnAnswer(RaftCore core, byte peer, PeerMessage.Pong pong)
     {
+        if (pong.SentAt > Now)
+            return; // The ping is from before a start of this machine, when its clock began anew.
         _links.OnAnswer(peer);
         _answered[peer] = Math.Max(_answered[peer], pong.SentAt);
         Prove(core, core.Leader == self ? core.Commit : pong.Commit);

@@ -9,7 +9,8 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </summary>
 internal sealed class ForwardedCommands
 {
-    private readonly Dictionary<byte, Sender> _senders = [];
+    // Each start of a replica counts by itself, as a message from before it may still arrive.
+    private readonly Dictionary<(byte Peer, long Run), Sender> _senders = [];
     private long _term;
 
     /// <summary>
@@ -21,9 +22,7 @@ internal sealed class ForwardedCommands
             _senders.Clear(); // In a new term every replica starts again with its uncommitted commands.
         _term = message.Term;
 
-        Sender sender = _senders.GetValueOrDefault(peer);
-        if (sender.Run != message.Run)
-            sender = new Sender(message.Run, -1, 0, null);
+        Sender sender = _senders.GetValueOrDefault((peer, message.Run), new Sender(Attempt: -1, 0, null));
         bool isNewAttempt = message.Attempt > sender.Attempt;
         if (message.Attempt < sender.Attempt || message.Part != (isNewAttempt ? 0 : sender.NextPart))
             return default;
@@ -32,9 +31,9 @@ internal sealed class ForwardedCommands
         while (!commands.IsEmpty && commands.Span[0].Token <= sender.LastNumber)
             commands = commands[1..];
         long? last = commands.IsEmpty ? sender.LastNumber : commands.Span[^1].Token;
-        _senders[peer] = new Sender(message.Run, message.Attempt, message.Part + 1, last);
+        _senders[(peer, message.Run)] = new Sender(message.Attempt, message.Part + 1, last);
         return commands;
     }
 
-    private readonly record struct Sender(long Run, int Attempt, int NextPart, long? LastNumber);
+    private readonly record struct Sender(int Attempt, int NextPart, long? LastNumber);
 }

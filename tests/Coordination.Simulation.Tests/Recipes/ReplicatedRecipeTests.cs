@@ -45,4 +45,8 @@ public sealed class ReplicatedRecipeTests
         TestScale.SkipIfQuick();
         return Sweep.RunAsync("Clients above five replicas", 5, World.RunAboveFiveAsync, World.Options);
     }
+
+    [Fact]
+    public Task Clients_keep_every_promise_although_messages_of_replicas_stray() => Sweep.RunAsync(
+        "Clients above stray messages", 4, World.RunAboveStrayMessagesAsync, World.Options, quickSeeds: 1);
 }

@@ -59,8 +59,12 @@ internal static class World
         RunAsync(simulation, log: null, replicas: 5);
 
     /// <summary>The same above three replicas, some of which apply commands more slowly than they come.</summary>
-    public static Task RunAboveSlowClusterAsync(Testing.Simulation simulation) =>
-        RunAsync(simulation, log: null, replicas: 3, appliesSlowly: true);
+    public static Task RunAboveSlowClusterAsync(Testing.Simulation simulation) => RunAsync(
+        simulation, log: null, replicas: 3, worsen: faults => faults.SlowestApplying = TimeSpan.FromMilliseconds(400));
+
+    /// <summary>The same above three replicas, whose messages also arrive twice and out of order.</summary>
+    public static Task RunAboveStrayMessagesAsync(Testing.Simulation simulation) =>
+        RunAsync(simulation, log: null, replicas: 3, worsen: faults => faults.StrayMessage = 0.15);
 
     /// <summary>The same, and some connections reach the ensemble by ZooKeeper's plain handshake.</summary>
     public static Task RunWithPlainHandshakesAsync(Testing.Simulation simulation) =>
@@ -87,10 +91,10 @@ internal static class World
         int replicas = 0,
         bool hasPlainHandshakes = false,
         bool allowsReadOnly = false,
-        bool appliesSlowly = false)
+        Action<Faults>? worsen = null)
     {
         SeededRandom random = simulation.Random;
-        StartEnsemble(simulation, log, replicas, hasPlainHandshakes, allowsReadOnly, appliesSlowly);
+        StartEnsemble(simulation, log, replicas, hasPlainHandshakes, allowsReadOnly, worsen);
         int steps = random.Next(10, 40);
         bool areSessionsEnded = random.Chance(0.2);
 
@@ -141,7 +145,7 @@ internal static class World
         int replicas,
         bool hasPlainHandshakes,
         bool allowsReadOnly,
-        bool appliesSlowly)
+        Action<Faults>? worsen)
     {
         SeededRandom random = simulation.Random;
         Faults faults = random.Next(3) switch
@@ -163,7 +167,7 @@ internal static class World
             return;
         }
 
-        faults.SlowestApplying = TimeSpan.FromMilliseconds(appliesSlowly ? 400 : 0);
+        worsen?.Invoke(faults);
         faults.CrashesPerMinute = 1;
         faults.ReplacementsPerMinute = 1;
         simulation.Cluster(replicas, faults, replica =>

@@ -13,11 +13,13 @@ public sealed class ClusterTests
     private const int Crashes = 6;
     private static readonly RaftPeer[] Members = [new(1, "a:1"), new(2, "b:1"), new(3, "c:1")];
 
-    [Fact]
-    public Task What_was_answered_survives_the_end_of_any_replica_and_was_done_once() =>
-        Simulation.SweepAsync(TestScale.Cases(5, quick: 2), async simulation =>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(0.2)]
+    public Task What_was_answered_survives_the_end_of_any_replica_and_was_done_once(double strays) =>
+        Simulation.SweepAsync(TestScale.Cases(3, quick: 1), async simulation =>
     {
-        var network = new SimulatedNetwork(simulation) { BreakChance = 0.001 };
+        var network = new SimulatedNetwork(simulation) { BreakChance = 0.001, StrayChance = strays };
         ReplicaUnderTest[] worlds = [.. Members.Select(member => new ReplicaUnderTest(simulation, member.Id))];
         RunningReplica[] replicas = [.. Members.Select((_, i) => Start(i))];
         ITransport[] transports = [.. Members.Select((_, i) => new TransportOfPlace(() => replicas[i]))];

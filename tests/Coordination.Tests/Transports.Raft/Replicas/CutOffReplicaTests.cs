@@ -31,6 +31,25 @@ public sealed class CutOffReplicaTests
         await world.StopAllAsync();
     });
 
+    [Fact]
+    public Task An_answer_from_before_a_start_of_its_machine_confirms_nothing() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        (byte leader, byte served) = (world.Leader, (byte)(world.Leader % 3 + 1));
+        long day = 86_400 * simulation.TimeProvider.TimestampFrequency;
+
+        world.Network.Changes = (to, message) =>
+            to == served && message is PeerMessage.Pong pong ? pong with { SentAt = pong.SentAt + day } : message;
+        await world.PassAsync(100);
+        world.Network.Cut(served, leader);
+        await world.PassAsync(5_000);
+
+        Assert.Null(world.Replicas[served].Ensemble.Mode);
+        await world.StopAllAsync();
+    });
+
     [Theory, InlineData("send"), InlineData("execute"), InlineData("prove"), InlineData("connect")]
     public Task The_call_that_finds_it_unconfirmed_closes_all_connections(string call) =>
         Simulation.RunAsync(1, async simulation =>

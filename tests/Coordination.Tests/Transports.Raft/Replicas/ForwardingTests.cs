@@ -84,6 +84,17 @@ public sealed class ForwardingTests
         Assert.Equal(1, leader.Take(2, new PeerMessage.Commands(2, Run, 2, 0, commands)).Length);
     }
 
+    [Fact]
+    public void A_late_message_from_before_a_restart_lets_no_command_happen_twice()
+    {
+        var leader = new ForwardedCommands();
+        var before = new PeerMessage.Commands(1, Run, 0, 0, new[] { new Proposal(5, EntryKind.Command, default) });
+        PeerMessage.Commands after = before with { Run = Run + 1 };
+        PeerMessage.Commands[] arrivals = [after, before, after with { Attempt = 1 }, before];
+
+        Assert.Equal([1, 1, 0, 0], arrivals.Select(message => leader.Take(2, message).Length));
+    }
+
     // Not inlined, so that nothing of the payload is left on the stack of the caller.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static WeakReference AddOne(OwnCommands own)

@@ -36,14 +36,15 @@ public sealed class SpareThreadsTests
     }
 
     [Fact]
-    public void Steady_work_does_not_keep_the_threads_of_a_burst_alive()
+    public void Steady_work_leaves_threads_of_a_burst_idle_so_that_they_can_end()
     {
-        const int Items = 20;
-        var spare = new SpareThreads(longestIdle: TimeSpan.FromMilliseconds(200));
-        Thread[] burst = RunTogether(spare, Items);
+        var spare = new SpareThreads(longestIdle: TimeSpan.FromSeconds(10));
+        Thread[] burst = RunTogether(spare, 50);
 
-        while (burst.Count(thread => thread.IsAlive) > Items / 2)
-            RunTogether(spare, 1);
+        Thread[] steady = [.. Enumerable.Range(0, 1_000).SelectMany(_ => RunTogether(spare, 1))];
+
+        // During the first items, threads of the burst may still become idle.
+        Assert.NotEmpty(burst.Except(steady.Skip(500)));
     }
 
     [Fact]

@@ -45,7 +45,7 @@ internal static class CommonFlags
             "etcd-cluster" => ServerKind.EtcdCluster,
             _ => throw new UsageException(
                 $"{name}: a server is ours, ours-durable, ours-cluster, ours-aot, ours-durable-aot, bare, "
-                + "bare-durable, zk, zk-memory, zk-cluster, etcd-cluster or an address."),
+                + "bare-durable, zk, zk-memory, bare-cluster, zk-cluster, etcd-cluster or an address."),
         };
         return await LoadServer.StartAsync(kind, options);
     }

@@ -45,9 +45,14 @@ internal sealed class ClusterComparison(string name, ServerKind[] rivals, params
     {
         string scenario = $"{name} {load.Name}";
         LoadPlan first = load.Plan with { WarmUp = context.WarmUp, Measured = warmUp };
+        string? bare = rivals[^1] == ServerKind.BareCluster ? clusters[^1].Name : null;
         double least = double.MaxValue;
         foreach (LoadServer cluster in clusters)
-            least = Math.Min(least, (await RunOnceAsync(context, "warm-up", cluster, first)).Throughput);
+        {
+            LoadResult result = await RunOnceAsync(context, "warm-up", cluster, first);
+            if (cluster.Name != bare)
+                least = Math.Min(least, result.Throughput);
+        }
 
         LoadPlan measured = load.Plan with
         {
@@ -55,7 +60,6 @@ internal sealed class ClusterComparison(string name, ServerKind[] rivals, params
             Measured = context.Measured,
             Rate = load.IsAtHalf ? (int)(least / 2) : 0,
         };
-        string? bare = rivals[^1] == ServerKind.BareCluster ? clusters[^1].Name : null;
         var board = new Scoreboard(scenario, clusters[0].Name, best: bare);
         for (int round = 0; round < context.Rounds; round++)
         {

@@ -6,7 +6,7 @@ namespace Coordination.Load.Servers;
 
 /// <summary>
 /// The least replication of a <see cref="BareServer"/>. Each of two threads receives bytes over TCP, syncs them to a
-/// log of its own, and answers with their number. They have no clients, and are told nothing about commits.
+/// log of its own, and answers with the byte count. They have no clients, and are told nothing about commits.
 /// </summary>
 internal sealed class BareFollowers(string folder)
 {
@@ -26,23 +26,26 @@ internal sealed class BareFollowers(string folder)
     /// <summary>Waits until one follower has synced all batches.</summary>
     public void WaitForOne()
     {
-        Span<byte> answer = stackalloc byte[sizeof(int)];
         while (!_unsynced.Contains(0))
         {
             _ready.Clear();
             _ready.AddRange(_sockets);
             Socket.Select(_ready, checkWrite: null, checkError: null, Timeout.InfiniteTimeSpan);
             foreach (Socket socket in _ready)
-            {
-                do
-                {
-                    if (socket.Receive(answer) != answer.Length)
-                        throw new IOException("A follower has sent only a part of its answer.");
-                    _unsynced[_sockets.IndexOf(socket)] -= BitConverter.ToInt32(answer);
-                }
-                while (socket.Available >= answer.Length);
-            }
+                TakeAnswers(socket);
         }
+    }
+
+    private void TakeAnswers(Socket socket)
+    {
+        Span<byte> answer = stackalloc byte[sizeof(int)];
+        do
+        {
+            if (socket.Receive(answer) != answer.Length)
+                throw new IOException("A follower has sent only a part of its answer.");
+            _unsynced[_sockets.IndexOf(socket)] -= BitConverter.ToInt32(answer);
+        }
+        while (socket.Available >= answer.Length);
     }
 
     private static Socket Start(string folder)

@@ -7,7 +7,7 @@ namespace Coordination.Testing;
 
 /// <summary>
 /// Connects replicas on virtual time, each pair by one link per direction. Messages are delayed but stay in order. A
-/// link that breaks loses all messages under way.
+/// link that breaks loses all messages under way. For exceptions, see <see cref="StrayChance"/>.
 /// </summary>
 internal sealed class SimulatedNetwork(Simulation simulation)
 {
@@ -20,7 +20,7 @@ internal sealed class SimulatedNetwork(Simulation simulation)
 
     /// <summary>
     /// The probability that a copy of a message arrives out of order, up to five seconds later. It also arrives if the
-    /// link has broken or the sender has ended.
+    /// link has broken or the sender has ended, unless that sender had no cluster yet.
     /// </summary>
     public double StrayChance { get; set; }
 
@@ -129,7 +129,7 @@ internal sealed class SimulatedNetwork(Simulation simulation)
 
             void Arrive()
             {
-                // It would ask for a lost directory to be added, which then only an operator can remove.
+                // Such a greeting could add a lost directory, which then only an operator can remove.
                 bool isOfLost = !self.HasJoined && !network._stations.Contains(from);
                 if (network._stations.Contains(to) && !isOfLost)
                     Hand(self, message);

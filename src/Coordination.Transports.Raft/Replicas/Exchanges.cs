@@ -109,7 +109,7 @@ internal sealed class Exchanges(
     public void OnAnswer(RaftCore core, byte peer, PeerMessage.Pong pong)
     {
         if (pong.SentAt > Now)
-            return; // The ping is from before a start of this machine, when its clock began anew.
+            return; // The ping was sent before this machine rebooted and reset its clock.
         _links.OnAnswer(peer);
         _answered[peer] = Math.Max(_answered[peer], pong.SentAt);
         Prove(core, core.Leader == self ? core.Commit : pong.Commit);

@@ -9,7 +9,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </summary>
 internal sealed class ForwardedCommands
 {
-    // Each start of a replica counts by itself, as a message from before it may still arrive.
+    // Each run of a replica has an entry until the term ends, because messages of an earlier run may still arrive.
     private readonly Dictionary<(byte Peer, long Run), Sender> _senders = [];
     private long _term;
 

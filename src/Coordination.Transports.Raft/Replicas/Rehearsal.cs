@@ -26,14 +26,14 @@ internal sealed class Rehearsal
         _cores = [.. Ids.Select(id => new RaftCore(new RaftConfig { Id = id }, founded, seed: id))];
     }
 
-    /// <summary>Plays it in the background, once in a process. Native code needs no rehearsal.</summary>
+    /// <summary>Rehearses in the background, once in a process. Native code needs no rehearsal.</summary>
     public static void Begin()
     {
         if (RuntimeFeature.IsDynamicCodeCompiled && Interlocked.Exchange(ref _hasBegun, 1) == 0)
             WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(static () => Play()));
     }
 
-    /// <summary>Plays it, and returns the cores.</summary>
+    /// <summary>Plays the rehearsal, and returns the cores.</summary>
     public static IReadOnlyList<RaftCore> Play()
     {
         var rehearsal = new Rehearsal();

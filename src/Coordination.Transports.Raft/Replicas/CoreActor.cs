@@ -127,6 +127,7 @@ internal sealed class CoreActor(
     {
         _hasTicked = true;
         exchanges.Ask(core, parts.Peers);
+        levels.Tick();
         levels.Raise(core);
         while (changes.TakeNew() is { } change)
             Sync(--_lastChange, change);

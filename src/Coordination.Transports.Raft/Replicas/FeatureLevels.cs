@@ -27,7 +27,11 @@ internal sealed class FeatureLevels(byte self, byte own)
     /// <summary>The level of this version.</summary>
     public const byte Newest = NamedSnapshots;
 
-    private readonly byte[] _said = new byte[byte.MaxValue + 1];
+    // Members report to their leader at every tick. One that is silent may come back with an older version.
+    private const int TicksOfReport = 10;
+
+    private readonly (byte Level, long Tick)[] _said = new (byte, long)[byte.MaxValue + 1];
+    private long _ticks;
     private Membership? _settled;
 
     public byte Own => own;
@@ -43,10 +47,13 @@ internal sealed class FeatureLevels(byte self, byte own)
             + $"{LevelOf(members)} is in force. Start it with the version that the other members have.");
 
     /// <summary>Notes the level that a member has reported.</summary>
-    public void OnSaid(byte member, byte level) => _said[member] = level;
+    public void OnSaid(byte member, byte level) => _said[member] = (level, _ticks);
+
+    /// <summary>Counts a tick. Only recent reports can raise the level.</summary>
+    public void Tick() => _ticks++;
 
     /// <summary>Forgets the level of a member. It may come back with an older version.</summary>
-    public void Forget(byte member) => _said[member] = 0;
+    public void Forget(byte member) => _said[member] = default;
 
     /// <summary>Adopts the core's present members and their level.</summary>
     /// <exception cref="StorageException">This replica is too old.</exception>
@@ -68,7 +75,7 @@ internal sealed class FeatureLevels(byte self, byte own)
             return;
         byte common = own;
         foreach (Member member in core.Members.Members)
-            common = member.Id == self ? common : Math.Min(common, _said[member.Id]);
+            common = member.Id == self ? common : Math.Min(common, RecentLevelOf(member.Id));
         if (common <= InForce || !ClusterOrigin.TryRead(core.Members.Context.Span, out ClusterOrigin origin))
             return;
         core.Step(new RaftInput.ChangeMembers(0, core.Members.Members.ToArray())
@@ -80,4 +87,7 @@ internal sealed class FeatureLevels(byte self, byte own)
     /// <summary>The level that these members have agreed on.</summary>
     public static byte LevelOf(Membership members) =>
         ClusterOrigin.TryRead(members.Context.Span, out ClusterOrigin origin) ? origin.Level : First;
+
+    private byte RecentLevelOf(byte member) =>
+        _ticks - _said[member].Tick <= TicksOfReport ? _said[member].Level : First;
 }

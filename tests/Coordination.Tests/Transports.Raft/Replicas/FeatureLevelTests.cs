@@ -48,6 +48,26 @@ public sealed class FeatureLevelTests
     });
 
     [Fact]
+    public Task A_member_that_has_gone_silent_can_come_back_with_the_older_version() =>
+        Simulation.SweepAsync(5, async simulation =>
+    {
+        MemberWorld world = await FoundAsync(simulation, level: 1);
+        await RestartAsync(world, 1, level: 2);
+        await RestartAsync(world, 2, level: 2);
+        world.CutOff(2);
+        await world.PassAsync(3_000);
+
+        await RestartAsync(world, 3, level: 2);
+
+        Assert.Equal(1, LevelOf(world, 1));
+        await RestartAsync(world, 2, level: 1);
+        world.Network.Heal();
+        await world.PassAsync(3_000);
+        Assert.Equal("follower", world.Replicas[2].Ensemble.Mode);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task A_new_replica_of_an_older_version_is_not_added() => Simulation.RunAsync(3, async simulation =>
     {
         MemberWorld world = await FoundAsync(simulation, level: 2);

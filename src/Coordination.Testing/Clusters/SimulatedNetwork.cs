@@ -188,7 +188,7 @@ internal sealed class SimulatedNetwork(Simulation simulation)
 
             if (!_links.TryGetValue(to, out Link? link))
                 _links.Add(to, link = new Link(network, this, to));
-            link.Send(Copy(message), network.Now, network.Latency(network._random));
+            link.Send(PeerCodec.Copy(message), network.Now, network.Latency(network._random));
         }
 
         public void Renew(byte peer)
@@ -231,16 +231,6 @@ internal sealed class SimulatedNetwork(Simulation simulation)
         {
             Receiver = null;
             return default;
-        }
-
-        /// <summary>Copies a message through its wire format, as the other side reads it.</summary>
-        private static PeerMessage Copy(PeerMessage message)
-        {
-            byte[] bytes = new byte[PeerCodec.MostBytesOf(message)];
-            int length = PeerCodec.Encode(message, bytes);
-            return PeerCodec.TryDecode(bytes.AsMemory(0, length), out PeerMessage? copy)
-                ? copy
-                : throw new InvalidOperationException($"{message} cannot be read by its receiver.");
         }
     }
 }

@@ -140,6 +140,17 @@ internal static class PeerCodec
         };
     }
 
+    /// <summary>Copies a message through its wire format, as the other side reads it.</summary>
+    public static T Copy<T>(T message)
+        where T : PeerMessage
+    {
+        byte[] bytes = new byte[MostBytesOf(message)];
+        int length = Encode(message, bytes);
+        return TryDecode(bytes.AsMemory(0, length), out PeerMessage? copy)
+            ? (T)copy
+            : throw new InvalidOperationException($"{message} cannot be read by its receiver.");
+    }
+
     private static Kind KindOf(PeerMessage message) => message switch
     {
         PeerMessage.Core => Kind.Core,

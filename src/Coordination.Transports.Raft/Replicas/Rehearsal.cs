@@ -38,8 +38,8 @@ internal sealed class Rehearsal
     {
         var rehearsal = new Rehearsal();
         Proposal[] commands = [new(1, EntryKind.Command, new byte[1])];
-        var write = new RaftInput.Propose(
-            new ForwardedCommands().Take(2, OverWire(new PeerMessage.Commands(1, 1, 0, 0, commands))));
+        var forwarded = new PeerMessage.Commands(Term: 1, Run: 1, Attempt: 0, Part: 0, commands);
+        var write = new RaftInput.Propose(new ForwardedCommands().Take(peer: 2, PeerCodec.Copy(forwarded)));
         rehearsal.Run(1, RaftInput.Campaign.Instance);
         rehearsal.Run(1, write, new RaftInput.ReadIndex(1), RaftInput.Tick.Instance);
         rehearsal.Run(1, new RaftInput.TransferLeadership(0), write);
@@ -73,14 +73,9 @@ internal sealed class Rehearsal
         return true;
     }
 
-    private void Deliver(byte from, RaftOutput.Send send) =>
-        _cores[send.Peer - 1].Step(new RaftInput.Receive(from, OverWire(new PeerMessage.Core(send.Message)).Message));
-
-    private static T OverWire<T>(T message)
-        where T : PeerMessage
+    private void Deliver(byte from, RaftOutput.Send send)
     {
-        byte[] frame = new byte[PeerFrame.HeaderBytes + PeerCodec.MostBytesOf(message)];
-        int length = PeerFrame.Write(message, frame);
-        return (T)PeerFrame.Read(frame.AsSpan(..PeerFrame.HeaderBytes), frame.AsMemory(PeerFrame.HeaderBytes..length));
+        PeerMessage.Core heard = PeerCodec.Copy(new PeerMessage.Core(send.Message));
+        _cores[send.Peer - 1].Step(new RaftInput.Receive(from, heard.Message));
     }
 }

@@ -62,7 +62,7 @@ internal static class World
     public static Task RunAboveSlowClusterAsync(Testing.Simulation simulation) => RunAsync(
         simulation, log: null, replicas: 3, worsen: faults => faults.SlowestApplying = TimeSpan.FromMilliseconds(400));
 
-    /// <summary>The same above three replicas, whose messages also arrive twice and out of order.</summary>
+    /// <summary>Runs the world on three replicas. Some of their messages arrive twice or out of order.</summary>
     public static Task RunAboveStrayMessagesAsync(Testing.Simulation simulation) =>
         RunAsync(simulation, log: null, replicas: 3, worsen: faults => faults.StrayMessage = 0.15);
 

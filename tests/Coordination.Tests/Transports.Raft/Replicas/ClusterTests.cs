@@ -17,7 +17,7 @@ public sealed class ClusterTests
     [InlineData(0)]
     [InlineData(0.2)]
     public Task What_was_answered_survives_the_end_of_any_replica_and_was_done_once(double strays) =>
-        Simulation.SweepAsync(TestScale.Cases(3, quick: 1), async simulation =>
+        Simulation.SweepAsync(TestScale.Cases(5, quick: 2), async simulation =>
     {
         var network = new SimulatedNetwork(simulation) { BreakChance = 0.001, StrayChance = strays };
         ReplicaUnderTest[] worlds = [.. Members.Select(member => new ReplicaUnderTest(simulation, member.Id))];

@@ -12,7 +12,7 @@ public sealed class MemberFaultTests
     [InlineData(0)]
     [InlineData(0.2)]
     public Task What_was_answered_survives_every_change_of_members_and_was_done_once(double strays) =>
-        Simulation.SweepAsync(TestScale.Cases(3, quick: 1), async simulation =>
+        Simulation.SweepAsync(TestScale.Cases(5, quick: 2), async simulation =>
     {
         var world = new MemberWorld(simulation) { Network = { BreakChance = 0.001, StrayChance = strays } };
         for (byte id = 1; id <= 3; id++)

@@ -122,12 +122,8 @@ public sealed class ZnodeTree
     public Answer<Response> Apply(in Command command, List<Change> changes)
     {
         ArgumentNullException.ThrowIfNull(changes);
-        if (command.Zxid <= LastZxid)
-            throw new ArgumentException(
-                $"The zxid {command.Zxid} is not above {LastZxid}, the last one applied.", nameof(command));
-        if (command.TimeMs < LastTimeMs)
-            throw new ArgumentException(
-                $"The time {command.TimeMs} ms is before {LastTimeMs} ms, that of the last command.", nameof(command));
+        if (command.Zxid <= LastZxid || command.TimeMs < LastTimeMs)
+            throw new ArgumentException(DescribeDisorder(command), nameof(command));
 
         LastZxid = command.Zxid;
         LastTimeMs = command.TimeMs;
@@ -263,6 +259,10 @@ public sealed class ZnodeTree
         int known = isNew ? 0 : _state.Store.Find(path, out _)?.DataLength ?? 0;
         return _state.Quotas.WouldRefuse(path.Value, bytes - known, isNew ? 1 : 0);
     }
+
+    private string DescribeDisorder(in Command command) => command.Zxid <= LastZxid
+        ? $"The zxid {command.Zxid} is not above {LastZxid}, the last one applied."
+        : $"The time {command.TimeMs} ms is before {LastTimeMs} ms, that of the last command.";
 
     private ErrorCode ReadRarely<T>(SessionId session, Identities caller, in T request, out Response? body)
         where T : struct

@@ -31,7 +31,8 @@ internal sealed class CommandApplier(TreeState tree)
                 return new Answer<Response>(command.Zxid, ErrorCode.ThrottledOp, null);
         }
 
-        ErrorCode code = Execute(command, new WriteContext(command, changes), out Response? body);
+        var context = new WriteContext(command, changes);
+        ErrorCode code = Execute(command, context, out Response? body);
         tree.Acls.Sweep();
         tree.Store.Segments.Compact();
         var answer = new Answer<Response>(command.Zxid, code, body);

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Coordination.Internal;
 using Coordination.Requests;
 using Coordination.Tree.Quotas;
@@ -14,6 +15,7 @@ internal static class Creation
     /// </summary>
     public const long LongestTimeToLiveMs = 0xff_ffff_ffff;
 
+    [MethodImpl(MethodImplOptions.NoInlining)] // Inlined, it would use up the inlining budget of its callers.
     public static ErrorCode Apply(
         TreeState tree, in WriteContext context, in CreateRequest request, out CreateResponse? answer)
     {
@@ -27,7 +29,7 @@ internal static class Creation
 
         string path = request.Path.Value;
         int nameStart = path.LastIndexOf('/') + 1;
-        if (tree.Store.Walk(path.AsSpan(0, nameStart - 1), out int parentSlot) is not { } parent)
+        if (tree.Store.FindParent(path.AsSpan(0, Math.Max(1, nameStart - 1)), out int parentSlot) is not { } parent)
             return ErrorCode.NoNode;
         if (!tree.Acls.Allows(parent.AclId, Permissions.Create, context.Caller))
             return ErrorCode.NoAuth;
@@ -48,7 +50,8 @@ internal static class Creation
 
         var header = new ZnodeHeader(pathHash, parentSlot, tree.Acls.Intern(acl), context.Zxid.Value, context.TimeMs);
         var znode = new Znode(name, request.Data.Span, header, NoData.Is(request.Data), tree.Store.Segments);
-        znode = WithMode(znode, request, context.Session);
+        if (request.Mode != CreateMode.Persistent)
+            znode = WithMode(znode, request, context.Session);
         tree.Store.CountCreation(parentSlot, context.Zxid.Value);
         tree.Quotas.Created(path, tree.Store.Link(znode));
 

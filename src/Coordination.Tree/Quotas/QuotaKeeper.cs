@@ -34,11 +34,11 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     /// Whether data is valid for a path. The data of a quota must be well-formed and belong to a znode
     /// (<c>validateQuotaData</c>).
     /// </summary>
-    public static bool IsAcceptable(string path, ReadOnlySpan<byte> data)
-    {
-        if (!path.StartsWith(ReservedPaths.Quota + "/", StringComparison.Ordinal))
-            return true;
+    public static bool IsAcceptable(string path, ReadOnlySpan<byte> data) =>
+        !path.StartsWith(ReservedPaths.Quota + "/", StringComparison.Ordinal) || IsValidBelowQuotas(path, data);
 
+    private static bool IsValidBelowQuotas(string path, ReadOnlySpan<byte> data)
+    {
         ReadOnlySpan<char> name = path.AsSpan(path.LastIndexOf('/') + 1);
         if (name is not (LimitsName or StatsName))
             return true;
@@ -49,9 +49,12 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     /// Whether a write is allowed that adds this number of bytes and znodes (<c>ZooKeeperServer.checkQuota</c>).
     /// Shorter data must also be within the quota. If there is a hard limit, it replaces the soft one.
     /// </summary>
-    public bool Admits(Zxid zxid, ReadOnlySpan<char> path, long bytes, int znodes)
+    public bool Admits(Zxid zxid, ReadOnlySpan<char> path, long bytes, int znodes) =>
+        HasNone || IsWithinQuota(zxid, path, bytes, znodes);
+
+    private bool IsWithinQuota(Zxid zxid, ReadOnlySpan<char> path, long bytes, int znodes)
     {
-        if (HasNone || !TryFindQuota(path, out int prefixLength, out Znode quota))
+        if (!TryFindQuota(path, out int prefixLength, out Znode quota))
             return true;
         if (!TryRead(quota, LimitsName, out QuotaFigures? limits, out _)
             || !TryRead(quota, StatsName, out QuotaFigures? used, out _))
@@ -81,7 +84,13 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     /// <summary>Counts a write. This changes the data of the usage, but not its stat.</summary>
     public void Charge(ReadOnlySpan<char> path, long bytes, int znodes)
     {
-        if (HasNone || !TryFindQuota(path, out _, out Znode quota)
+        if (!HasNone)
+            AddUsage(path, bytes, znodes);
+    }
+
+    private void AddUsage(ReadOnlySpan<char> path, long bytes, int znodes)
+    {
+        if (!TryFindQuota(path, out _, out Znode quota)
             || !TryRead(quota, StatsName, out QuotaFigures? used, out int slot))
             return;
 
@@ -96,10 +105,12 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     /// </summary>
     public void Created(string path, int slot)
     {
+        if (HasNone)
+            return;
         if (path.EndsWith("/" + StatsName, StringComparison.Ordinal)
             && path.StartsWith(ReservedPaths.Quota + "/", StringComparison.Ordinal))
             Recount(path[ReservedPaths.Quota.Length..^(StatsName.Length + 1)], slot);
-        Charge(path, store[slot].DataLength, znodes: 1);
+        AddUsage(path, store[slot].DataLength, znodes: 1);
     }
 
     /// <summary>

@@ -13,9 +13,14 @@ internal static class AclRules
     public static bool TryResolve(IReadOnlyList<Acl>? asked, Identities caller, out IReadOnlyList<Acl> resolved)
     {
         resolved = Acl.Open;
+        return ReferenceEquals(asked, Acl.Open) || TryResolveEntries(asked, caller, ref resolved);
+    }
+
+    private static bool TryResolveEntries(IReadOnlyList<Acl>? asked, Identities caller, ref IReadOnlyList<Acl> resolved)
+    {
         if (asked is null or { Count: 0 })
             return false;
-        if (ReferenceEquals(asked, Acl.Open) || (asked.Count == 1 && asked[0] == Acl.Open[0]))
+        if (asked.Count == 1 && asked[0] == Acl.Open[0])
             return true;
 
         var kept = new List<Acl>(asked.Count);

@@ -74,9 +74,12 @@ internal sealed class AclTable
     /// <summary>Removes unused ACLs. Call it between two commands.</summary>
     public void Sweep()
     {
-        if (_unused.Count == 0)
-            return;
+        if (_unused.Count > 0)
+            FreeUnused();
+    }
 
+    private void FreeUnused()
+    {
         foreach (int id in _unused)
         {
             Entry entry = _entries[id];

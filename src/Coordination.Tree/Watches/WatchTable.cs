@@ -123,9 +123,13 @@ public sealed class WatchTable<TWatcher>
     public void Trigger<TReceiver>(in Change change, ref TReceiver receiver)
         where TReceiver : IWatchReceiver<TWatcher>
     {
-        if (_paths.Count == 0)
-            return;
+        if (_paths.Count > 0)
+            FireAll(change, ref receiver);
+    }
 
+    private void FireAll<TReceiver>(in Change change, ref TReceiver receiver)
+        where TReceiver : IWatchReceiver<TWatcher>
+    {
         long firing = ++_firings;
         WatchEvent? made = null;
         if (_paths.TryGetValue(change.Path.Value, out WatchedPath<TWatcher>? watched))

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Coordination.Tree.Security;
 
 namespace Coordination.Tree.Znodes;
@@ -19,6 +20,12 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
     /// The longest data that is left out, in bytes. With this limit the sum is complete in about a millisecond.
     /// </summary>
     private const int LongestData = 1 << 10;
+
+    /// <summary>
+    /// A set takes the place of another znode only if its zxid is a multiple of this. Otherwise two znodes displace
+    /// each other at every set, which takes 5 % of the time for 1,000 hot znodes.
+    /// </summary>
+    private const int SetsPerDisplacement = 31;
 
     private readonly ZnodeDigest _digest = new(acls);
 
@@ -82,14 +89,8 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
     /// </summary>
     public void BeforeDataSet(int slot, Znode before, long zxid)
     {
-        ref int place = ref PlaceOf(slot);
-        if (place == slot + 1)
-            return;
-        _sum -= ZnodeDigest.DataOf(before);
-        if (zxid - before.Mzxid >= RecordSegments.LongLifeZxids)
-            return;
-        Complete(ref place);
-        place = slot + 1;
+        if (PlaceOf(slot) != slot + 1)
+            TakeOut(slot, before, zxid);
     }
 
     /// <summary>Notes that the slot has the new data.</summary>
@@ -97,10 +98,24 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
     {
         ref int place = ref PlaceOf(slot);
         if (place != slot + 1)
-            _sum += ZnodeDigest.DataOf(after);
+            AddData(after);
         else if (after.DataLength > LongestData)
             Complete(ref place);
     }
+
+    [MethodImpl(MethodImplOptions.NoInlining)] // Its locals would have to be cleared for each set.
+    private void TakeOut(int slot, Znode before, long zxid)
+    {
+        _sum -= ZnodeDigest.DataOf(before);
+        ref int place = ref PlaceOf(slot);
+        if (zxid - before.Mzxid >= RecordSegments.LongLifeZxids || (place != 0 && zxid % SetsPerDisplacement != 0))
+            return;
+        Complete(ref place);
+        place = slot + 1;
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)] // As above.
+    private void AddData(Znode znode) => _sum += ZnodeDigest.DataOf(znode);
 
     private void CompleteAll()
     {
@@ -113,7 +128,7 @@ internal sealed class DigestSum(ZnodeSlots slots, AclTable acls)
     {
         if (place == 0)
             return;
-        _sum += ZnodeDigest.DataOf(slots[place - 1]);
+        AddData(slots[place - 1]);
         place = 0;
     }
 

@@ -7,9 +7,9 @@ namespace Coordination.Tree.Znodes;
 /// <remarks>
 /// <para>A search from the root reads about six objects at each level, which are scattered over the heap. An entry of
 /// this cache refers to the record directly.</para>
-/// <para>The hash of a path determines its only possible entry. An entry always has a used slot and the current znode
-/// in it. The path of a znode never changes while it has its slot. So a change of a slot updates the entry by the
-/// znode's hash.</para>
+/// <para>The hash of a path determines a pair of entries and a tag. The used entries of a pair have different tags. A
+/// used entry always has a used slot and the current znode in it. The path of a znode never changes while it has its
+/// slot. So a change of a slot updates the entry by the znode's hash.</para>
 /// <para>The entry of a hot znode also keeps its path and the answer to a get. A search then reads none of the
 /// ancestors, and a get copies nothing. Other entries keep no young object, or reads from all over a large tree would
 /// make the garbage collector move most of their answers.</para>
@@ -24,9 +24,7 @@ internal sealed class PathCache
     /// <summary>2.5 MB. The kept paths and answers add up to 70 MB, if all are as long as they can be.</summary>
     private const int MostEntries = 1 << 16;
 
-    /// <summary>
-    /// With this many, 19 of 20 znodes of a small tree have an entry of their own. With 4, a get takes 12 ns more.
-    /// </summary>
+    /// <summary>With this many, 99 of 100 znodes of a small tree have an entry of their own.</summary>
     private const int EntriesPerZnode = 16;
 
     /// <summary>A znode that has displaced another one is hot from this use on. Others are hot at once.</summary>
@@ -35,29 +33,37 @@ internal sealed class PathCache
     private Entry[] _entries = new Entry[LeastEntries];
 
     /// <summary>
-    /// Returns a znode whose path very likely has this hash, with its slot; null if the cache has none. Different paths
+    /// Returns a znode whose path very likely has this hash, with its slot; none if the cache has none. Different paths
     /// can have the same hash, so compare the path.
     /// </summary>
     /// <param name="pathHash">The hash.</param>
     /// <param name="slot">The slot of the znode.</param>
     /// <param name="hotPath">The path of the znode; null if it is not hot.</param>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Znode? Find(ulong pathHash, out int slot, out string? hotPath)
+    public Znode Find(ulong pathHash, out int slot, out string? hotPath)
     {
         ref Entry entry = ref EntryOf(pathHash);
         (slot, hotPath) = (entry.Slot, entry.Path);
-        return entry.Tag == TagOf(pathHash) && !entry.Znode.IsNone ? entry.Znode : null;
+        return entry.Tag == TagOf(pathHash) ? entry.Znode : default;
     }
 
-    /// <summary>Reads the entry of a path, for <see cref="LookAhead"/>. The result has no meaning.</summary>
-    public int Touch(ulong pathHash) => EntryOf(pathHash).Slot + EntryOf(pathHash).Znode.Segment;
+    /// <summary>Reads the entries of a path, for <see cref="LookAhead"/>. The result has no meaning.</summary>
+    public int Touch(ulong pathHash) =>
+        _entries[PairOf(pathHash)].Tag + _entries[PairOf(pathHash) + 1].Znode.Segment;
 
-    /// <summary>Adds a znode after a search.</summary>
+    /// <summary>
+    /// Adds a znode after a search. It replaces an entry with the same tag, or else the older entry of a full pair.
+    /// </summary>
     public void Add(Znode znode, int slot)
     {
-        ref Entry entry = ref EntryOf(znode.PathHash);
-        sbyte usesLeft = (sbyte)(entry.Znode.IsNone ? 1 : UsesUntilHot);
-        entry = new Entry { Znode = znode, Slot = slot, Tag = TagOf(znode.PathHash), UsesLeft = usesLeft };
+        ushort tag = TagOf(znode.PathHash);
+        ref Entry first = ref _entries[PairOf(znode.PathHash)];
+        ref Entry second = ref _entries[PairOf(znode.PathHash) + 1];
+        bool dropsSecond = second.Tag == tag || (first.Tag != tag && !first.Znode.IsNone);
+        sbyte usesLeft = (sbyte)((dropsSecond ? second.Znode : first.Znode).IsNone ? 1 : UsesUntilHot);
+        if (dropsSecond)
+            second = first;
+        first = new Entry { Znode = znode, Slot = slot, Tag = tag, UsesLeft = usesLeft };
     }
 
     /// <summary>Counts a use of the znode that was just found or added, and that is not hot.</summary>
@@ -102,7 +108,7 @@ internal sealed class PathCache
     }
 
     /// <summary>Forgets the kept answer of a znode. Call it after a set in place.</summary>
-    public void ForgetAnswer(Znode znode)
+    public void ForgetAnswer(in ZnodeHeader znode)
     {
         ref Entry entry = ref EntryOf(znode.PathHash);
         if (entry.Slot == znode.Slot)
@@ -133,11 +139,19 @@ internal sealed class PathCache
             _entries = new Entry[2 * _entries.Length];
     }
 
-    // The lower half of the hash selects the entry.
-    private static ushort TagOf(ulong pathHash) => (ushort)(pathHash >> 32);
+    // The lower half of the hash selects the pair. Only a free entry has the tag 0.
+    private static ushort TagOf(ulong pathHash) => (ushort)((pathHash >> 32) | 0x8000);
 
+    // Without pairs, 15 of 1,000 hot znodes displace each other, and take a tenth of the time of all gets.
+    private int PairOf(ulong pathHash) => (int)pathHash & (_entries.Length - 2);
+
+    // If neither has the tag, the result is free or belongs to another znode.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ref Entry EntryOf(ulong pathHash) => ref _entries[(int)pathHash & (_entries.Length - 1)];
+    private ref Entry EntryOf(ulong pathHash)
+    {
+        ref Entry first = ref _entries[PairOf(pathHash)];
+        return ref first.Tag == TagOf(pathHash) ? ref first : ref _entries[PairOf(pathHash) + 1];
+    }
 
     private struct Entry
     {

@@ -85,8 +85,13 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
     /// <summary>Does the work for the records that have died since the last call.</summary>
     public void Compact()
     {
-        long budget = Pace * _diedBytes;
+        if (_diedBytes > 0)
+            Examine(Pace * _diedBytes);
         _diedBytes = 0;
+    }
+
+    private void Examine(long budget)
+    {
         while (budget > 0 && (_emptying ??= FindWasteful()) is { } segment)
         {
             var record = new Znode(segment.PlaceAt(_nextToExamine));

@@ -19,7 +19,9 @@ internal readonly struct Znode
 {
     // The array with the record, or the extension that refers to it. With one reference a slot has 16 bytes, not 24.
     private readonly object? _holder;
-    private readonly int _offset;
+
+    // The segment in the upper half, and the offset in the lower. With two fields the value stays in two registers.
+    private readonly long _place;
 
     /// <summary>Writes a record.</summary>
     /// <param name="name">The name.</param>
@@ -41,7 +43,7 @@ internal readonly struct Znode
             StoredNameLength = isAscii ? nameBytes : ~nameBytes,
             StoredDataLength = hasNoData ? ZnodeHeader.NoData : data.Length,
         };
-        Span<byte> content = Bytes.AsSpan(_offset + ZnodeHeader.Bytes);
+        Span<byte> content = Bytes.AsSpan(Offset + ZnodeHeader.Bytes);
         if (isAscii)
             Ascii.FromUtf16(name, content, out _);
         else
@@ -50,16 +52,16 @@ internal readonly struct Znode
     }
 
     /// <summary>Refers to the record at a place, without an extension.</summary>
-    public Znode(RecordPlace place) => (_holder, _offset, Segment) = (place.Bytes, place.Offset, place.Segment);
+    public Znode(RecordPlace place) =>
+        (_holder, _place) = (place.Bytes, ((long)place.Segment << 32) | (uint)place.Offset);
 
-    private Znode(ZnodeExtension extension, int offset, int segment) =>
-        (_holder, _offset, Segment) = (extension, offset, segment);
+    private Znode(ZnodeExtension extension, long place) => (_holder, _place) = (extension, place);
 
     /// <summary>Whether this is the default value, which a free slot has. It has no record.</summary>
     public bool IsNone => _holder is null;
 
     /// <inheritdoc cref="RecordPlace.Segment" />
-    public int Segment { get; }
+    public int Segment => (int)(_place >> 32);
 
     /// <summary>The rare fields; null if the znode never needed them.</summary>
     public ZnodeExtension? Extension => _holder as ZnodeExtension;
@@ -115,7 +117,7 @@ internal readonly struct Znode
         get
         {
             ref ZnodeHeader header = ref Header;
-            return new(Bytes, _offset + header.DataOffset, header.DataBytes);
+            return new(Bytes, Offset + header.DataOffset, header.DataBytes);
         }
     }
 
@@ -125,7 +127,7 @@ internal readonly struct Znode
         get
         {
             ref ZnodeHeader header = ref Header;
-            return header.HasNoData ? NoData.Value : new(Bytes, _offset + header.DataOffset, header.DataBytes);
+            return header.HasNoData ? NoData.Value : new(Bytes, Offset + header.DataOffset, header.DataBytes);
         }
     }
 
@@ -135,7 +137,7 @@ internal readonly struct Znode
     public bool HasAsciiName => Header.HasAsciiName;
 
     /// <summary>The name as it is stored: in ASCII or in UTF-16.</summary>
-    public ReadOnlySpan<byte> Name => new(Bytes, _offset + ZnodeHeader.Bytes, Header.NameBytes);
+    public ReadOnlySpan<byte> Name => new(Bytes, Offset + ZnodeHeader.Bytes, Header.NameBytes);
 
     public int NameLength => Header.NameLength;
 
@@ -148,6 +150,8 @@ internal readonly struct Znode
     /// <summary>The size of the record in bytes.</summary>
     public int RecordBytes => Header.RecordBytes;
 
+    private int Offset => (int)_place;
+
     // The cast is safe: the constructors allow only the two types. A checked cast to an array is a call.
     private byte[] Bytes
     {
@@ -158,7 +162,7 @@ internal readonly struct Znode
     private ref ZnodeHeader Header
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => ref Unsafe.As<byte, ZnodeHeader>(ref Bytes[_offset]);
+        get => ref Unsafe.As<byte, ZnodeHeader>(ref Bytes[Offset]);
     }
 
     /// <summary>
@@ -168,7 +172,7 @@ internal readonly struct Znode
     {
         byte[] bytes = Bytes;
         int last = bytes.Length - 1;
-        return bytes[_offset] + bytes[Math.Min(_offset + 64, last)] + bytes[Math.Min(_offset + 128, last)];
+        return bytes[Offset] + bytes[Math.Min(Offset + 64, last)] + bytes[Math.Min(Offset + 128, last)];
     }
 
     /// <summary>Fetches the same lines as <see cref="Touch"/>, but does not wait for them.</summary>
@@ -182,7 +186,7 @@ internal readonly struct Znode
     }
 
     /// <summary>Whether both refer to the same record. Their extensions may differ.</summary>
-    public bool HasRecordOf(Znode other) => _offset == other._offset && Bytes == other.Bytes;
+    public bool HasRecordOf(Znode other) => Offset == other.Offset && Bytes == other.Bytes;
 
     /// <summary>
     /// Returns the data or the mark for null, which the caller may keep. Data in a segment is copied: the segment may
@@ -200,7 +204,7 @@ internal readonly struct Znode
     public void Overwrite(ReadOnlySpan<byte> data, int version, long mzxid, long mtimeMs)
     {
         ref ZnodeHeader header = ref Header;
-        data.CopyTo(Bytes.AsSpan(_offset + header.DataOffset, header.DataBytes));
+        data.CopyTo(Bytes.AsSpan(Offset + header.DataOffset, header.DataBytes));
         (header.Version, header.Mzxid, header.MtimeMs) = (version, mzxid, mtimeMs);
     }
 
@@ -214,7 +218,7 @@ internal readonly struct Znode
     public Znode With(ZnodeExtension extension)
     {
         extension.Bytes = Bytes;
-        return new Znode(extension, _offset, Segment);
+        return new Znode(extension, _place);
     }
 
     /// <summary>Returns the znode after a change of its data. This is the only copy of what a client sent.</summary>
@@ -230,7 +234,7 @@ internal readonly struct Znode
         int kept = Header.DataOffset;
         RecordPlace place = segments?.Reserve(kept + data.Length) ?? RecordPlace.Own(kept + data.Length);
         Span<byte> record = place.Bytes.AsSpan(place.Offset);
-        Bytes.AsSpan(_offset, kept).CopyTo(record);
+        Bytes.AsSpan(Offset, kept).CopyTo(record);
         data.CopyTo(record[kept..]);
         ref ZnodeHeader header = ref new Znode(place).Header;
         header.StoredDataLength = hasNoData ? ZnodeHeader.NoData : data.Length;
@@ -254,14 +258,14 @@ internal readonly struct Znode
     /// <summary>Returns the same state at another place.</summary>
     public Znode CopyTo(RecordPlace place)
     {
-        Bytes.AsSpan(_offset, RecordBytes).CopyTo(place.Bytes.AsSpan(place.Offset));
+        Bytes.AsSpan(Offset, RecordBytes).CopyTo(place.Bytes.AsSpan(place.Offset));
         return At(place);
     }
 
     public bool IsNamed(ReadOnlySpan<char> name)
     {
         ref ZnodeHeader header = ref Header;
-        var own = new ReadOnlySpan<byte>(Bytes, _offset + ZnodeHeader.Bytes, header.NameBytes);
+        var own = new ReadOnlySpan<byte>(Bytes, Offset + ZnodeHeader.Bytes, header.NameBytes);
         return header.HasAsciiName ? Ascii.Equals(own, name) : MemoryMarshal.AsBytes(name).SequenceEqual(own);
     }
 
@@ -296,7 +300,6 @@ internal readonly struct Znode
         ? left.Name.SequenceCompareTo(right.Name)
         : string.CompareOrdinal(left.NameText, right.NameText);
 
-    private Znode At(RecordPlace place) => Extension is { } extension
-        ? new Znode(extension with { Bytes = place.Bytes }, place.Offset, place.Segment)
-        : new Znode(place);
+    private Znode At(RecordPlace place) =>
+        Extension is { } extension ? new Znode(place).With(extension with { }) : new Znode(place);
 }

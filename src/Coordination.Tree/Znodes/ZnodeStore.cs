@@ -62,6 +62,13 @@ internal sealed class ZnodeStore
     public Znode? Find(ReadOnlySpan<char> path, out int slot) => Find(path, text: null, out slot);
 
     /// <summary>
+    /// Like <c>Find</c>, for the parent of a new znode. It is not counted for <see cref="LookAhead"/>: a hot parent
+    /// would hide that other requests miss the cache.
+    /// </summary>
+    public Znode? FindParent(ReadOnlySpan<char> path, out int slot) =>
+        Find(path, text: null, out slot, isCounted: false);
+
+    /// <summary>
     /// Like <c>Find</c>, but searches name by name from the root. The empty path is the root too.
     /// </summary>
     [MethodImpl(MethodImplOptions.NoInlining)] // Inlined, it would use up the inlining budget of its callers.
@@ -191,14 +198,15 @@ internal sealed class ZnodeStore
     /// </summary>
     public bool TryOverwrite(int slot, Znode znode, ReadOnlySpan<byte> data, int version, long mzxid, long mtimeMs)
     {
-        if (data.IsEmpty || data.Length != znode.DataLength || znode.Mzxid <= _capturedZxid || _journal is not null
+        ref readonly ZnodeHeader header = ref znode.Fields;
+        if (data.IsEmpty || data.Length != header.DataBytes || header.Mzxid <= _capturedZxid || _journal is not null
             || znode.IsShared)
             return false;
 
         _digests.BeforeDataSet(slot, znode, mzxid);
         znode.Overwrite(data, version, mzxid, mtimeMs);
         _digests.OnDataSet(slot, znode);
-        _found.ForgetAnswer(znode);
+        _found.ForgetAnswer(header);
         return true;
     }
 
@@ -209,11 +217,13 @@ internal sealed class ZnodeStore
     {
         Znode parent = _slots[slot];
         if (FindOwnExtension(parent) is { Children: not null })
-        {
             _digests.CountChildren(parent, created: 1, zxid);
-            return;
-        }
+        else
+            CountCreationInCopy(slot, parent, zxid);
+    }
 
+    private void CountCreationInCopy(int slot, Znode parent, long zxid)
+    {
         Replace(slot, parent.With(parent.Extended with
         {
             Creates = unchecked(parent.Creates + 1),
@@ -276,18 +286,26 @@ internal sealed class ZnodeStore
     }
 
     // The text is the path as a string, if the caller has one.
-    private Znode? Find(ReadOnlySpan<char> path, string? text, out int slot)
+    private Znode? Find(ReadOnlySpan<char> path, string? text, out int slot, bool isCounted = true)
     {
-        ulong pathHash = PathHash.Of(_rootHash, path);
-        Znode? known = _found.Find(pathHash, out slot, out string? hotPath);
-        LookAhead.CountSearch(isCached: known is not null);
-        if (known is not null && hotPath is not null && path.SequenceEqual(hotPath))
-            return known;
+        Znode znode = _found.Find(PathHash.Of(_rootHash, path), out slot, out string? hotPath);
+        if (isCounted)
+            LookAhead.CountSearch(isCached: !znode.IsNone);
+        if (!znode.IsNone)
+            znode.FetchAhead(); // While the paths are compared.
+        if (znode.IsNone || hotPath is null || !path.SequenceEqual(hotPath))
+            znode = FindCold(path, text, znode, ref slot);
+        return znode.IsNone ? null : znode;
+    }
 
-        if (known is not { } znode || !IsAt(znode, path))
+    // The znode and the slot are the guess of the cache, if it has one.
+    [MethodImpl(MethodImplOptions.NoInlining)] // Its locals would have to be cleared for each hot znode too.
+    private Znode FindCold(ReadOnlySpan<char> path, string? text, Znode znode, ref int slot)
+    {
+        if (znode.IsNone || !IsAt(znode, path))
         {
             if (Walk(path, out slot) is not { } found)
-                return null;
+                return default;
             _found.Add(znode = found, slot);
         }
 

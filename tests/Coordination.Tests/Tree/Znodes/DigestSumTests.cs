@@ -22,6 +22,20 @@ public sealed class DigestSumTests
         Assert.Equal(asked.Tree.Digest, unasked.Tree.Digest);
     }
 
+    [Fact]
+    public void The_digest_is_that_of_the_state_while_two_znodes_compete_for_a_place()
+    {
+        Orderer asked = Grow(), unasked = Grow();
+        for (int step = 0; step < 200; step++)
+        {
+            foreach (Orderer tree in (Orderer[])[asked, unasked])
+                tree.Set(PathOf(step % 2 * 4_096), step % 7 == 0 ? "longer" : "other");
+            _ = asked.Tree.Digest;
+        }
+
+        Assert.Equal(asked.Tree.Digest, unasked.Tree.Digest);
+    }
+
     [Theory]
     [InlineData(RecordSegments.LongLifeZxids - 2, "other")] // In place, and left out.
     [InlineData(RecordSegments.LongLifeZxids - 1, "other")] // In place, and hashed at once.

@@ -77,6 +77,17 @@ public sealed class LookAheadTests
     }
 
     [Fact]
+    public void Creations_below_a_hot_parent_do_not_count_as_cached()
+    {
+        Orderer tree = Large(out _);
+
+        for (int i = 1; i <= 32; i++)
+            tree.Create("/new" + new string('n', i));
+
+        Assert.True(tree.Tree.LookAhead.IsWorthwhile);
+    }
+
+    [Fact]
     public void Gets_that_have_a_kept_answer_count_as_cached()
     {
         Orderer tree = Large(out string[] paths);

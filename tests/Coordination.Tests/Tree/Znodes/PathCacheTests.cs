@@ -8,6 +8,7 @@ namespace Coordination.Tests.Tree.Znodes;
 public sealed class PathCacheTests
 {
     private const int MostEntries = 1 << 16;
+    private const int Paths = 12;
 
     [Fact]
     public void What_a_cache_says_is_true() => Cases.ForAll(300, (NonEmptyArray<ushort> steps) =>
@@ -17,10 +18,10 @@ public sealed class PathCacheTests
         var free = new Stack<int>(Enumerable.Range(1, 300));
         foreach (ushort step in steps.Get)
         {
-            string path = $"/{step % 200}";
+            string path = $"/{step % Paths}";
             if (step % 7 == 0)
                 cache.MakeRoomFor(step);
-            if (model.TryGetValue(path, out (Znode Znode, int Slot) known) && step % 3 == 0)
+            if (model.TryGetValue(path, out (Znode Znode, int Slot) known) && step % 5 < 2)
             {
                 cache.Remove(known.Slot, known.Znode);
                 model.Remove(path);
@@ -28,10 +29,10 @@ public sealed class PathCacheTests
             }
             else
             {
-                Put(path, known.Znode.IsNone ? free.Pop() : known.Slot, isFound: step % 2 == 0);
+                Put(path, known.Znode.IsNone ? free.Pop() : known.Slot, isFound: step % 11 < 6);
             }
 
-            Assert.All(Enumerable.Range(0, 200), i => IsTrueOf($"/{i}"));
+            Assert.All(Enumerable.Range(0, Paths), i => IsTrueOf($"/{i}"));
         }
 
         // A new znode, or the next record of one that is there.
@@ -46,7 +47,7 @@ public sealed class PathCacheTests
 
         void IsTrueOf(string path)
         {
-            if (cache.Find(HashOf(path), out int slot, out _) is not { } said)
+            if (cache.Find(HashOf(path), out int slot, out _) is not { IsNone: false } said)
                 return;
             Assert.Equal(HashOf(path), said.PathHash);
             Assert.Contains(model.Values, known => known.Znode.HasRecordOf(said) && known.Slot == slot);
@@ -62,12 +63,24 @@ public sealed class PathCacheTests
 
         cache.Add(NewZnode(1), slot: 1);
         cache.Add(NewZnode(1 + (MostEntries / 2)), slot: 2);
-        Assert.NotNull(cache.Find(1, out int slot, out _));
+        Assert.False(cache.Find(1, out int slot, out _).IsNone);
         Assert.Equal(1, slot);
 
         cache.Add(NewZnode(1 + MostEntries), slot: 3);
-        Assert.NotNull(cache.Find(1, out slot, out _));
+        Assert.False(cache.Find(1, out slot, out _).IsNone);
         Assert.Equal(3, slot);
+    }
+
+    [Fact]
+    public void A_pair_of_entries_keeps_the_two_znodes_that_were_added_last()
+    {
+        var cache = new PathCache();
+        ulong[] hashes = [0, 1UL << 32, 2UL << 32];
+
+        for (int i = 0; i < hashes.Length; i++)
+            cache.Add(NewZnode(hashes[i]), slot: i + 1);
+
+        Assert.Equal([0, 2, 3], hashes.Select(hash => cache.Find(hash, out int slot, out _).IsNone ? 0 : slot));
     }
 
     [Fact]
@@ -77,22 +90,23 @@ public sealed class PathCacheTests
 
         cache.Add(NewZnode(1), slot: 1);
 
-        Assert.Null(cache.Find(1 + (1UL << 32), out _, out _));
+        Assert.True(cache.Find(1 + (1UL << 32), out _, out _).IsNone);
     }
 
     [Theory]
-    [InlineData(false, 2, 1)]
-    [InlineData(true, 2, 4)]
-    [InlineData(false, PathCache.LongestHotPath, 1)]
-    [InlineData(false, PathCache.LongestHotPath + 1, null)]
-    public void Only_a_hot_znode_keeps_its_path_and_its_answer(bool displaces, int pathLength, int? usesUntilHot)
+    [InlineData(0, 2, 1)]
+    [InlineData(1, 2, 1)]
+    [InlineData(2, 2, 4)] // It displaces one.
+    [InlineData(0, PathCache.LongestHotPath, 1)]
+    [InlineData(0, PathCache.LongestHotPath + 1, null)]
+    public void Only_a_hot_znode_keeps_its_path_and_its_answer(int othersInPair, int pathLength, int? usesUntilHot)
     {
         var cache = new PathCache();
         Znode znode = NewZnode(1);
         string path = "/".PadRight(pathLength, 'n');
         var answer = new GetDataResponse(default, default);
-        if (displaces)
-            cache.Add(NewZnode(1), slot: 1);
+        for (int other = 1; other <= othersInPair; other++)
+            cache.Add(NewZnode((ulong)other << 32), slot: other);
         cache.Add(znode, znode.Slot);
 
         for (int uses = 1; uses < 6; uses++)
@@ -200,10 +214,27 @@ public sealed class PathCacheTests
         Assert.True(tree.Exists("/b"));
     }
 
+    [Fact]
+    public void A_hot_parent_gets_no_child_after_another_znode_has_taken_its_slot()
+    {
+        var tree = new Orderer();
+        tree.Create("/a");
+        tree.Create("/a/1");
+        tree.Delete("/a/1");
+        tree.Delete("/a");
+        tree.Create("/b");
+
+        Assert.Equal(ErrorCode.NoNode, tree.Apply(Orderer.NewCreate("/a/2")).Code);
+        Assert.Equal(0, tree.Stat("/b").NumChildren);
+    }
+
     private static Znode NewZnode(ulong pathHash) =>
         new("n", [], new ZnodeHeader(pathHash, parentSlot: 0, aclId: 0, zxid: 0, timeMs: 0));
 
-    // Forty different ones: several paths share each.
-    private static ulong HashOf(string path) =>
-        0x9e37_79b9_7f4a_7c15 * (ulong)(int.Parse(path.AsSpan(1), CultureInfo.InvariantCulture) % 40);
+    // Several paths share each hash. There are only two pairs of entries, and three tags for each.
+    private static ulong HashOf(string path)
+    {
+        ulong number = ulong.Parse(path.AsSpan(1), CultureInfo.InvariantCulture);
+        return ((number % 3) << 32) | (number % 2 * 2);
+    }
 }

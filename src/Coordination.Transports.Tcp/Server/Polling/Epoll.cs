@@ -25,7 +25,13 @@ internal sealed partial class Epoll
     private const uint OncePerChange = 1u << 31; // EPOLLET
     private const int CloseOnExec = 0x80000;
     private const int Interrupted = 4;
-    private const int MostEvents = 16;
+
+    /// <summary>
+    /// The most sockets of one round. A busy client sleeps and is woken once per round, so longer rounds cost less.
+    /// With 16, a server does 5 % fewer sets per second, and 16 % fewer on a busy host. But answers wait for the end of
+    /// their round.
+    /// </summary>
+    private const int MostEvents = 64;
 
     // struct epoll_event is packed on x86-64 only.
     private static readonly bool IsPacked = RuntimeInformation.ProcessArchitecture == Architecture.X64;

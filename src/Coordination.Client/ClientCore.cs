@@ -143,6 +143,21 @@ internal sealed class ClientCore
         }
     }
 
+    /// <inheritdoc cref="IDirectGets.TryGet" />
+    public bool TryGet(ZPath path, out Answer<GetDataResponse> answer)
+    {
+        answer = default;
+        if (!_pipe.GetsDirectly)
+            return false;
+        lock (_gate)
+        {
+            if (!_pipe.TryGet(path, out answer))
+                return false;
+            _hub.OnAnswered(synced: null);
+            return true;
+        }
+    }
+
     public bool TryWrite<T, R>(in T request, out Answer<R> answer)
         where T : struct, IRequest<R>
         where R : Response

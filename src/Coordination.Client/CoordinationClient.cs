@@ -186,8 +186,7 @@ public sealed class CoordinationClient : ICoordinationClient
     {
         ZPath full = Full(path);
         OneShotArming? arming = Claim(options, full, OneShotKind.Data, OneShotOnMissing.Fails);
-        return _caller.ReadAsync<GetDataRequest, GetDataResponse, ZNode>(
-            new GetDataRequest(full, arming is not null), path, Projections.Found, options, cancellationToken, arming);
+        return new Getter(_core).GetAsync(full, path, options, arming, cancellationToken);
     }
 
     /// <inheritdoc />
@@ -198,8 +197,7 @@ public sealed class CoordinationClient : ICoordinationClient
         OneShotArming? arming = Claim(options, full, OneShotKind.Data, OneShotOnMissing.Arms);
         if (arming is not null && options is not null)
             return WatchedGet.TryGetAsync(_caller, path, arming, options, cancellationToken);
-        return _caller.ReadAsync<GetDataRequest, GetDataResponse, ZNode?>(
-            new GetDataRequest(full), path, Projections.FoundOrNone, options, cancellationToken);
+        return new Getter(_core).TryGetAsync(full, path, options, cancellationToken);
     }
 
     /// <inheritdoc />
@@ -375,9 +373,10 @@ public sealed class CoordinationClient : ICoordinationClient
     private ZPath Full(ZPath path)
     {
         if (path.IsPrefixOnly)
-            throw new ArgumentException(
-                $"The path '{path}' ends with '/': only a sequential znode completes it.", nameof(path));
+            throw new ArgumentException(Describe(path), nameof(path));
         return _chroot is null ? path : _chroot.Add(path);
+
+        static string Describe(ZPath path) => $"The path '{path}' ends with '/': only a sequential znode completes it.";
     }
 
     private ZPath FullToCreate(ZPath path, CreateMode mode)

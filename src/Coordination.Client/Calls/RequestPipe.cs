@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Coordination.Internal;
 using Coordination.Requests;
 using Coordination.Transports;
@@ -16,6 +17,7 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
     private readonly UnansweredCalls _pending = new();
     private readonly WaitingCalls _waiting = new();
     private ITransportConnection? _connection;
+    private IDirectGets? _direct; // The connection, if it has that way.
     private bool _remembersAnswers;
 
     // How many connections ended while the oldest unanswered request was one that arms watches again.
@@ -54,6 +56,10 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
 
     /// <summary>Whether a request is unanswered.</summary>
     public bool AwaitsAnswers => _pending.Count > 0;
+
+    /// <summary>Whether <see cref="TryGet"/> may succeed. Outside the gate it is only a hint.</summary>
+    [MemberNotNullWhen(true, nameof(_direct))]
+    public bool GetsDirectly => _direct is not null && _pending.Count == 0 && !IsReserved;
 
     /// <summary>The ensemble has started over with less data: the zxids seen before mean nothing in it.</summary>
     public void ForgetZxid() => LastZxid = ToldZxid = Zxid.None;
@@ -107,6 +113,16 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
 
         // A read that is answered at once uses up no xid: nothing will ever refer to it.
         if (!connection.TryExecute(new RequestHeader(_pending.NextXid, _pending.AckedXid), in request, out answer))
+            return false;
+        NoteZxid(answer.Zxid);
+        return true;
+    }
+
+    /// <inheritdoc cref="IDirectGets.TryGet" />
+    public bool TryGet(ZPath path, out Answer<GetDataResponse> answer)
+    {
+        answer = default;
+        if (!GetsDirectly || !_direct.TryGet(path, out answer))
             return false;
         NoteZxid(answer.Zxid);
         return true;
@@ -186,6 +202,7 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
     public Call[] Attach(ITransportConnection connection, bool remembersAnswers, bool isReserved)
     {
         _connection = connection;
+        _direct = connection as IDirectGets;
         IsReserved = isReserved;
         _remembersAnswers = remembersAnswers;
         _owesOlder = _pending.Count > 0;
@@ -233,6 +250,7 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
         if (_connection is null)
             return;
         _connection = null;
+        _direct = null;
         IsReserved = false;
         Call[] unanswered = _pending.ToArray();
 

@@ -16,6 +16,9 @@ internal sealed class ProgressTeller(SharedWatches watches)
     private List<WatchStream> _behind = [];
     private List<WatchStream> _told = [];
 
+    /// <summary>Whether a stream waits for an answer that confirms its events.</summary>
+    public bool IsAnyBehind => _behind.Count > 0;
+
     /// <summary>Tells a stream that it is armed.</summary>
     public void Arm(WatchStream stream, Zxid zxid, ConnectionState state)
     {
@@ -50,7 +53,7 @@ internal sealed class ProgressTeller(SharedWatches watches)
     {
         if (synced is { } path)
             OnSynced(path);
-        if (_behind.Count == 0 || !isAllTold)
+        if (!IsAnyBehind || !isAllTold)
             return;
         (_told, _behind) = (_behind, _told);
         foreach (WatchStream stream in _told)

@@ -74,8 +74,13 @@ internal sealed class WatchHub
 
     /// <summary>An answer has come: all that it shows was told before.</summary>
     /// <param name="synced">The ensemble's path that was synced; null if it answers anything else.</param>
-    public void OnAnswered(ZPath? synced) => _progress.OnAnswered(
-        synced, isAllTold: _armer.IsUpToDate && _pipe.ToldZxid == _pipe.LastZxid, _pipe.ToldZxid, _core.StateInside);
+    public void OnAnswered(ZPath? synced)
+    {
+        if (synced is null && !_progress.IsAnyBehind)
+            return;
+        bool isAllTold = _armer.IsUpToDate && _pipe.ToldZxid == _pipe.LastZxid;
+        _progress.OnAnswered(synced, isAllTold, _pipe.ToldZxid, _core.StateInside);
+    }
 
     public void Subscribe(WatchStream stream)
     {

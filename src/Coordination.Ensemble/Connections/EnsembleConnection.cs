@@ -1,5 +1,3 @@
-using System.Buffers;
-using System.Text;
 using Coordination.Ensemble.Internal;
 using Coordination.Ensemble.Requests;
 using Coordination.Ensemble.Sessions;
@@ -16,7 +14,7 @@ namespace Coordination.Ensemble.Connections;
 /// through one outbox, each event before any answer that shows its change.
 /// </summary>
 internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITransportConnection, IThreadPoolWorkItem,
-    IIndexed
+    IIndexed, IDirectGets
 {
     private readonly Delivery _delivery;
 
@@ -50,6 +48,8 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
 
     /// <summary>Its requests that are not answered yet.</summary>
     public EnsembleConnectionRequests Requests { get; }
+
+    public ShortWays ShortWays => new(this);
 
     /// <summary>The answers and events that its client has not been told yet.</summary>
     public Outbox Outbox { get; } = new();
@@ -95,6 +95,14 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         answer = default;
         if (!RequestKind.IsOneAnswer<T>())
             return false;
+
+        // A simulation comes here, and so checks the same code that answers a client in this process.
+        if (typeof(T) == typeof(GetDataRequest) && (GetDataRequest)(object)request is { Watch: false } get
+            && TryGet(get.Path, out Answer<GetDataResponse> direct))
+        {
+            answer = new Answer<R>(direct.Zxid, direct.Code, direct.Body as R);
+            return true;
+        }
 
         bool isAnswered;
         EnsembleConnection? woken;
@@ -143,73 +151,7 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         return isAnswered;
     }
 
-    /// <summary>
-    /// Executes sets and creations in one exclusion, or hands them to a log that orders later. It stops at the first
-    /// that needs more than that, which has to be executed or sent as any other request.
-    /// </summary>
-    /// <returns>How many were taken.</returns>
-    public int ExecuteWrites<TWrites>(ref TWrites writes)
-        where TWrites : struct, IPlainWrites
-    {
-        // The data of the writes is valid only until they are taken.
-        if (State.Log is not IForgetfulLog log || !writes.IsNext())
-            return 0;
-
-        int taken = 0;
-        EnsembleConnection? woken;
-        lock (State.Gate)
-        {
-            using CommandClock.Held held = log.Clock.Hold();
-            if (State.OrdersAtOnce && WatchedPathCount == 0 && AnswersAtOnce())
-            {
-                while (taken < IPlainWrites.MostAtOnce && writes.TryExecute())
-                    taken++;
-            }
-            else if (!State.OrdersAtOnce && TryHear())
-            {
-                while (taken < IPlainWrites.MostAtOnce && Requests.TakesNext && writes.TrySend())
-                    taken++;
-            }
-
-            woken = State.TakeWoken();
-        }
-
-        State.Wake(woken, this);
-        return taken;
-    }
-
-    /// <summary>
-    /// Answers gets in one exclusion and without an object for each, up to the first that needs more than that. It has
-    /// to be executed or sent as any other request.
-    /// </summary>
-    /// <returns>How many were answered.</returns>
-    public int AnswerGets<TGets>(ref TGets gets)
-        where TGets : struct, IPlainGets
-    {
-        if (!gets.TryPeek(out ReadOnlySpan<byte> path))
-            return 0;
-
-        int answered = 0;
-        Span<char> text = stackalloc char[IPlainGets.LongestPath];
-        lock (State.Gate)
-        {
-            if (!AnswersAtOnce())
-                return 0;
-
-            State.Sessions.MarkHeard(Session!); // Not null: it is open.
-            while (TryGetData(path, text, out ReadOnlyMemory<byte> data, out Stat stat))
-            {
-                gets.Answer(State.Tree.LastZxid, data, stat);
-                answered++;
-                if (answered == CoordinationEnsemble.LargestBatch || !gets.TryPeek(out path))
-                    break;
-            }
-
-            State.Counters.Reads += answered;
-        }
-
-        return answered;
-    }
+    public bool TryGet(ZPath path, out Answer<GetDataResponse> answer) => ShortWays.TryGet(path, out answer);
 
     /// <summary>The body of an answer, with the reason if it is a refusal that has one.</summary>
     public Response? Explain<T>(in Answer<Response> answer, in T request)
@@ -352,8 +294,10 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         State.Enqueue(this, new OutboundItem(why));
     }
 
-    // Notes a sign of life. False if the connection takes no request. Wake the woken connections afterwards.
-    private bool TryHear()
+    /// <summary>
+    /// Notes a sign of life. False if the connection takes no request. Wake the woken connections afterwards.
+    /// </summary>
+    public bool TryHear()
     {
         if (Phase == ConnectionPhase.Closed || !State.MayServeOrLetGo())
             return false;
@@ -361,6 +305,14 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
             State.Sessions.MarkHeard(session);
         return true;
     }
+
+    /// <summary>
+    /// Whether nothing else has to reach its client before an answer that is made now. It changes nothing: if the
+    /// replica may not serve, the request goes on to Send, which disconnects the clients.
+    /// </summary>
+    public bool AnswersAtOnce() =>
+        Phase == ConnectionPhase.Open && Requests.IsEmpty && IsIdentified && State.MayServe
+        && (!Outbox.IsScheduled || PlantedBugs.IsOn(PlantedBugs.OvertakesEvents));
 
     private void Open(in ConnectRequest request, SessionPassword fresh)
     {
@@ -371,24 +323,6 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
             State.Sessions.OpenReadOnly(this, request, fresh);
         else
             State.Sessions.Open(this, request, fresh);
-    }
-
-    // Whether nothing else has to reach its client before an answer that is made now. It changes nothing: if the
-    // replica may not serve, the request goes on to Send, which disconnects the clients.
-    private bool AnswersAtOnce() =>
-        Phase == ConnectionPhase.Open && Requests.IsEmpty && IsIdentified && State.MayServe
-        && (!Outbox.IsScheduled || PlantedBugs.IsOn(PlantedBugs.OvertakesEvents));
-
-    // False if it is not certain that the tree has the data, and that the client may have it.
-    private bool TryGetData(
-        ReadOnlySpan<byte> path, Span<char> text, out ReadOnlyMemory<byte> data, out Stat stat)
-    {
-        data = default;
-        stat = default;
-        return path is [(byte)'/', ..] && path.Length <= text.Length && State.Rules.AllowsAny(path.Length)
-            && Ascii.ToUtf16(path, text, out int length) == OperationStatus.Done
-            && State.Tree.TryGetData(Caller, text[..length], out data, out stat)
-            && data.Length <= IPlainGets.LongestData;
     }
 
     // A read that is refused costs nothing when it is made again.

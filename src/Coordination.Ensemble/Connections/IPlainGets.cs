@@ -2,7 +2,7 @@ namespace Coordination.Ensemble.Connections;
 
 /// <summary>
 /// The gets without a watch that come next on a connection, as bytes. The ensemble calls it inside its exclusion: see
-/// <see cref="EnsembleConnection.AnswerGets{TGets}"/>.
+/// <see cref="ShortWays.AnswerGets{TGets}"/>.
 /// </summary>
 internal interface IPlainGets
 {

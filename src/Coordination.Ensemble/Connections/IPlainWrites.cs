@@ -2,7 +2,7 @@ namespace Coordination.Ensemble.Connections;
 
 /// <summary>
 /// The sets and creations that come next on a connection, as bytes. See
-/// <see cref="EnsembleConnection.ExecuteWrites{TWrites}"/>.
+/// <see cref="ShortWays.ExecuteWrites{TWrites}"/>.
 /// </summary>
 internal interface IPlainWrites
 {

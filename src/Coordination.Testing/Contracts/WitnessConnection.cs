@@ -5,7 +5,8 @@ using Coordination.Transports;
 namespace Coordination.Testing.Contracts;
 
 /// <summary>One connection of a <see cref="WitnessTransport"/>.</summary>
-internal sealed class WitnessConnection(IConnectionSink sink, Witness witness) : ITransportConnection, IConnectionSink
+internal sealed class WitnessConnection(IConnectionSink sink, Witness witness)
+    : ITransportConnection, IDirectGets, IConnectionSink
 {
     private readonly ConcurrentDictionary<int, IRequest> _sent = new();
     private ITransportConnection? _inner;
@@ -23,6 +24,16 @@ internal sealed class WitnessConnection(IConnectionSink sink, Witness witness) :
             return false;
         witness.NoteSent(request.OpCode);
         witness.Note(request, new Answer<Response>(answer.Zxid, answer.Code, answer.Body));
+        return true;
+    }
+
+    public bool TryGet(ZPath path, out Answer<GetDataResponse> answer)
+    {
+        answer = default;
+        if (_inner is not IDirectGets direct || !direct.TryGet(path, out answer))
+            return false;
+        witness.NoteSent(OpCode.GetData);
+        witness.Note(new GetDataRequest(path), new Answer<Response>(answer.Zxid, answer.Code, answer.Body));
         return true;
     }
 

@@ -86,11 +86,11 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
             _framesAhead = ComingFrames.Tell(connection.State, received.Waiting, Dialect);
 
         var gets = new PlainGets(received, this, sends, server.Options.HighWaterBytes);
-        int taken = connection.AnswerGets(ref gets);
+        int taken = connection.ShortWays.AnswerGets(ref gets);
         if (taken == 0)
         {
             var writes = new PlainWrites(connection, received, this, server.Limits, receivedAt);
-            taken = connection.ExecuteWrites(ref writes);
+            taken = connection.ShortWays.ExecuteWrites(ref writes);
         }
 
         // If none was taken, the caller takes one frame.

@@ -133,6 +133,20 @@ public class TryExecuteTests
     }
 
     [Fact]
+    public void Direct_gets_are_counted_and_keep_their_session_alive()
+    {
+        var connection = (IDirectGets)_ensemble.Connect(timeoutMs: 10_000).Connection;
+
+        for (int i = 0; i < 5; i++)
+        {
+            _ensemble.Pass(6_000);
+            Assert.True(connection.TryGet("/missing", out _));
+        }
+
+        Assert.Equal(5, _ensemble.Ensemble.Counters.Reads);
+    }
+
+    [Fact]
     public void A_read_allocates_its_answer_and_nothing_else()
     {
         ClientUnderTest client = _ensemble.Connect();
@@ -188,8 +202,15 @@ public class TryExecuteTests
         return answer.Body;
     }
 
-    private static Answer<ExistsResponse>? Exists(ClientUnderTest client) =>
-        client.TryExecute<ExistsRequest, ExistsResponse>(new("/"));
+    // It also asserts that a direct get is answered in exactly the same cases.
+    private static Answer<ExistsResponse>? Exists(ClientUnderTest client)
+    {
+        Answer<ExistsResponse>? answer = client.TryExecute<ExistsRequest, ExistsResponse>(new("/"));
+        bool isAnswered = ((IDirectGets)client.Connection).TryGet("/", out Answer<GetDataResponse> direct);
+        Assert.Equal(answer?.Zxid, isAnswered ? direct.Zxid : null);
+        Assert.Equal(answer?.Body?.Stat, direct.Body?.Stat);
+        return answer;
+    }
 
     private static Answer<CreateResponse>? TryCreate(ClientUnderTest client, string path) =>
         client.TryExecute<CreateRequest, CreateResponse>(new(path, default, Acl.Open, CreateMode.Persistent));

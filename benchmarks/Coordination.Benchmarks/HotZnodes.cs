@@ -9,13 +9,14 @@ public class HotZnodes
     public const int Hot = 1_000;
 
     private World _world = null!; // Set before the first benchmark runs.
-    private ZPath[] _paths = [];
+
+    internal ZPath[] Paths { get; private set; } = [];
 
     [GlobalSetup]
     public async Task SetupAsync()
     {
         _world = await World.FullAsync();
-        _paths = _world.Shuffled(Hot);
+        Paths = _world.Shuffled(Hot);
     }
 
     [GlobalCleanup]
@@ -24,21 +25,21 @@ public class HotZnodes
     [Benchmark(Baseline = true, OperationsPerInvoke = Hot)]
     public async Task GetAsync()
     {
-        foreach (ZPath path in _paths)
+        foreach (ZPath path in Paths)
             await _world.Client.GetAsync(path);
     }
 
     [Benchmark(OperationsPerInvoke = Hot)]
     public async Task ExistsAsync()
     {
-        foreach (ZPath path in _paths)
+        foreach (ZPath path in Paths)
             await _world.Client.ExistsAsync(path);
     }
 
     [Benchmark(OperationsPerInvoke = Hot)]
     public async Task SetAsync()
     {
-        foreach (ZPath path in _paths)
+        foreach (ZPath path in Paths)
             await _world.Client.SetAsync(path, World.Data);
     }
 }

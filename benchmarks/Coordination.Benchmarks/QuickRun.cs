@@ -33,6 +33,9 @@ internal static class QuickRun
         await MeasureAsync("get, 1,000 hot of 1 M", 10_000_000, HotZnodes.Hot, hot.GetAsync);
         await MeasureAsync("exists, 1,000 hot of 1 M", 6_000_000, HotZnodes.Hot, hot.ExistsAsync);
         await MeasureAsync("set, 1,000 hot of 1 M", 2_500_000, HotZnodes.Hot, hot.SetAsync);
+        var bare = new BareHotZnodes(hot.Paths);
+        await MeasureAsync("get without the library: a lock, a dictionary", 0, HotZnodes.Hot, bare.GetAsync);
+        await MeasureAsync("set without the library: also the clock, a copy", 0, HotZnodes.Hot, bare.SetAsync);
         await hot.CleanupAsync();
     }
 

@@ -72,6 +72,9 @@ internal sealed partial class RunningReplica : IAsyncDisposable
 
     public CoordinationEnsemble Ensemble { get; }
 
+    /// <inheritdoc cref="SnapshotTaker.IsHurried" />
+    public bool IsSnapshotHurried => _parts is { Taker.IsHurried: true };
+
     public CancellationToken Failed => _notice.Failed;
 
     /// <summary>The members, as far as this replica knows them; null without a cluster.</summary>

@@ -33,6 +33,9 @@ internal sealed partial class SnapshotTaker(
     /// <summary>Whether a snapshot is being written.</summary>
     public bool IsTaking => _isTaking;
 
+    /// <summary>Whether the present snapshot, or else the last one, was told to hurry.</summary>
+    public bool IsHurried => _pace.IsHurried;
+
     /// <summary>Whether the last snapshot has lacked room or a file handle.</summary>
     public bool HasMissed => Volatile.Read(ref _missed) > 0;
 

@@ -62,13 +62,15 @@ internal sealed class Snapshots(
         double share = Applied.Index <= _endOfStart ? PatienceAtStart * _share : _share;
         if (!HasGrownBy(share) && !IsDueInLull())
             return;
-        if (!parts.Taker.IsTaking)
+        if (IsOverdueSinceStart())
+            TakeAtOnce();
+        else if (!parts.Taker.IsTaking)
             Take();
         else if (HasGrownBy(PatienceWhileTaking))
             parts.Taker.Hurry();
     }
 
-    /// <summary>Takes a snapshot at full speed, because another member needs it or the disk is nearly full.</summary>
+    /// <summary>Takes a snapshot at full speed, for example for another member or on a nearly full disk.</summary>
     public void TakeAtOnce()
     {
         Take();
@@ -88,6 +90,10 @@ internal sealed class Snapshots(
     }
 
     private bool HasGrownBy(double share) => _entries >= _limits.Entries * share || _bytes >= _limits.Bytes * share;
+
+    // The log has grown while an earlier process kept the pace. If each process began that pace anew, a replica that is
+    // killed again and again would finish no snapshot, and each start would need more time and memory.
+    private bool IsOverdueSinceStart() => Applied.Index - _entries < _endOfStart && HasGrownBy(PatienceWhileTaking);
 
     // Not after a missed snapshot: more attempts would end a replica on a full disk sooner.
     private bool IsDueInLull() => parts.Taker is { IsInLull: true, HasMissed: false }

@@ -15,7 +15,11 @@ public sealed class OverdueSnapshotTests
     public Task Only_the_first_snapshot_after_a_start_with_a_long_log_is_hurried(int sets, bool isHurried) =>
         Simulation.RunAsync(1, async simulation =>
     {
-        var world = new ReplicaUnderTest(simulation) { Configure = options => options.Snapshots = new() };
+        var world = new ReplicaUnderTest(simulation)
+        {
+            EntriesPerDigest = 0,
+            Configure = options => options.Snapshots = new(),
+        };
         await using (RunningReplica first = world.Start())
             await SetAsync(simulation, first, sets);
         world.Configure = null;
@@ -25,7 +29,7 @@ public sealed class OverdueSnapshotTests
         Assert.Single(new SnapshotFiles(world.Disk).List());
         Assert.Equal(isHurried, second.IsSnapshotHurried);
 
-        await SetAsync(simulation, second, times: 55);
+        await SetAsync(simulation, second, times: 100); // They come at once, so this snapshot is overdue too.
         Assert.False(second.IsSnapshotHurried);
     });
 
@@ -34,8 +38,7 @@ public sealed class OverdueSnapshotTests
         await using CoordinationClient client = await CoordinationClient.ConnectAsync(
             new ReplicaTransport(replica.Ensemble),
             new CoordinationClientOptions { TimeProvider = simulation.TimeProvider, Random = simulation.Random });
-        for (int i = 0; i < times; i++)
-            await client.SetAsync("/", new byte[1]);
+        await Task.WhenAll(Enumerable.Range(0, times).Select(_ => client.SetAsync("/", new byte[1]).AsTask()));
         await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
     }
 }

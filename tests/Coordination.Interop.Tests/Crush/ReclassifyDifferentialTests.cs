@@ -48,17 +48,13 @@ public sealed class ReclassifyDifferentialTests
 
         Assert.True(ourCode == 0, $"seed {seed}: {weSay}");
         Assert.Equal(await DescribeAsync(theirs), await DescribeAsync(ours));
-
-        // By default crushtool compares one to ten replicas, which takes seconds for each map.
-        string[] replicas = SeedsWithoutTie.Contains(seed) || seed == LegacyMap.SeedOfTie ? [] : ["--num-rep", "3"];
         await AssertEquivalentAsync(theirs);
         if (SeedsWithoutTie.Contains(seed))
             await AssertEquivalentAsync(before);
 
         async Task AssertEquivalentAsync(string other)
         {
-            (_, string told) =
-                await CephTool.RunAsync(CephTool.CrushTool, folder, ["-i", other, "--compare", ours, .. replicas]);
+            (_, string told) = await CephTool.RunAsync(CephTool.CrushTool, folder, ["-i", other, "--compare", ours]);
             Assert.True(
                 told.Contains("maps appear equivalent", StringComparison.Ordinal), $"seed {seed}, {other}: {told}");
         }

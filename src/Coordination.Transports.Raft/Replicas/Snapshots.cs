@@ -27,6 +27,7 @@ internal sealed class Snapshots(
     // With 4, writes were about 5 % faster, but a start after a kill took 4.4 s, not 2.4 s.
     private const int PatienceWhileTaking = 2;
 
+    private readonly long _restoredIndex = restored.Header.Position.Index;
     private readonly long _endOfStart = restored.LogEnd + 1;
     private Membership _members = restored.Header.Members;
     private SnapshotPolicy _limits = policy.For(restored.Tree.ZnodeCount, restored.Tree.ContentBytes);
@@ -93,7 +94,7 @@ internal sealed class Snapshots(
 
     // The log has grown while an earlier process kept the pace. If each process began that pace anew, a replica that is
     // killed again and again would finish no snapshot, and each start would need more time and memory.
-    private bool IsOverdueSinceStart() => Applied.Index - _entries < _endOfStart && HasGrownBy(PatienceWhileTaking);
+    private bool IsOverdueSinceStart() => Applied.Index - _entries == _restoredIndex && HasGrownBy(PatienceWhileTaking);
 
     // Not after a missed snapshot: more attempts would end a replica on a full disk sooner.
     private bool IsDueInLull() => parts.Taker is { IsInLull: true, HasMissed: false }

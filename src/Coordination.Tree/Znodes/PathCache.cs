@@ -33,8 +33,8 @@ internal sealed class PathCache
     private Entry[] _entries = new Entry[LeastEntries];
 
     /// <summary>
-    /// Returns a znode whose path very likely has this hash, with its slot; none if the cache has none. Different paths
-    /// can have the same hash, so compare the path.
+    /// Returns a znode whose path very likely has this hash, with its slot. After a miss, the result is the default
+    /// value. Different paths can have the same hash, so compare the path.
     /// </summary>
     /// <param name="pathHash">The hash.</param>
     /// <param name="slot">The slot of the znode.</param>

@@ -73,7 +73,7 @@ public sealed class CoordinationClient : ICoordinationClient
 
     /// <summary>
     /// Connects over the first of several transports that reaches a server. If that server is lost, the client moves to
-    /// another transport.
+    /// another transport. A transport whose server fell silent is tried last.
     /// </summary>
     /// <param name="transports">The transports, in the order in which they are tried; at least one.</param>
     /// <param name="options">Choices; null for the defaults. Later changes to it have no effect.</param>

@@ -95,6 +95,18 @@ public sealed partial class FaultScheduleTests
         }));
     }
 
+    // The first pause hits the client's own replica, the second one the next leader. A majority is missing for 0.25 s.
+    [Fact]
+    public Task A_session_outlasts_the_pauses_of_two_leaders() => Testing.Simulation.RunAsync(1, async simulation =>
+    {
+        simulation.Play(new FaultSchedule([
+            new(TimeSpan.FromMilliseconds(1283), FaultKind.PauseReplica, 0, TimeSpan.FromMilliseconds(6670)),
+            new(TimeSpan.FromMilliseconds(7708), FaultKind.PauseReplica, 0, TimeSpan.FromMilliseconds(2787)),
+        ]));
+
+        await HastyWriter.RunAsync(simulation, patience: TimeSpan.FromSeconds(4));
+    });
+
     [Fact]
     public Task Without_faults_a_hasty_client_is_content() => Testing.Simulation.RunAsync(1, HastyWriter.RunAsync);
 

@@ -42,7 +42,7 @@ internal sealed partial class SessionDriver
         _pipe = pipe;
         _hub = hub;
         _current = current;
-        _transports = transports;
+        _transports = [.. transports.Select(static one => (one as ISharedTransport)?.ForOneClient() ?? one)];
         _options = options;
         _logger = logger;
         _machine = new SessionMachine(SessionSettings.For(options, transports.Count, core.Clock));

@@ -18,12 +18,12 @@ internal sealed class SessionMachine
     private readonly SessionSettings _settings;
     private readonly Queue<SessionOutput> _outputs = new();
     private readonly DialTerms _terms;
+    private readonly TransportOrder _order;
     private readonly Heartbeat _heartbeat = new();
 
     // The session to ask for while none is in force: another client's, or one whose leases have ended here.
     private SessionTicket? _resume;
     private SessionTimes _times;
-    private int _transport;
     private long _dialledAt;
     private long _dialAt;
     private long _seekAt = long.MaxValue;
@@ -34,6 +34,7 @@ internal sealed class SessionMachine
         _settings = settings;
         _resume = settings.Resume;
         _terms = new DialTerms(settings);
+        _order = new TransportOrder(settings.TransportCount);
         _times = TimesFor(settings.TimeoutMs, remembersAnswers: true);
     }
 
@@ -119,7 +120,7 @@ internal sealed class SessionMachine
         if (Phase == SessionPhase.Up && now >= _seekAt)
         {
             _seekAt = now + _times.SilenceLimit;
-            _outputs.Enqueue(new SessionOutput(SessionOutputKind.Seek, _terms.NextSought(_transport)));
+            _outputs.Enqueue(new SessionOutput(SessionOutputKind.Seek, _terms.NextSought(_order.Current)));
         }
 
         switch (Phase)
@@ -129,7 +130,7 @@ internal sealed class SessionMachine
                 break;
             case SessionPhase.Dialling when now >= DialDue:
             case SessionPhase.Up or SessionPhase.Preparing when _heartbeat.IsSilent(now):
-                LeaveServer(now);
+                LeaveServer(now, isSilent: true);
                 break;
             case SessionPhase.Up or SessionPhase.Preparing:
                 if (_heartbeat.TryBeat(now))
@@ -231,7 +232,7 @@ internal sealed class SessionMachine
             Stop();
         else if (Phase == SessionPhase.BackingOff)
         {
-            _transport = 0;
+            _order.Restart();
             Dial(now);
         }
     }
@@ -265,10 +266,10 @@ internal sealed class SessionMachine
         _terms.Next(now, isInForce: Session is not null, resumed: IsLapsed ? null : _resume?.Id);
         SessionTicket ticket = Session?.Ticket ?? _resume ?? default;
         _outputs.Enqueue(new SessionOutput(
-            SessionOutputKind.Dial, _transport, ticket, _terms.IsFromZero, _terms.NeedsQuorum));
+            SessionOutputKind.Dial, _order.Current, ticket, _terms.IsFromZero, _terms.NeedsQuorum));
     }
 
-    private void LeaveServer(long now)
+    private void LeaveServer(long now, bool isSilent = false)
     {
         if (Phase != SessionPhase.Up)
         {
@@ -278,7 +279,7 @@ internal sealed class SessionMachine
         }
 
         Put(SessionOutputKind.Suspend);
-        _transport = 0;
+        _order.Leave(isSilent);
         if (_isClosing)
             Stop();
         else
@@ -296,8 +297,7 @@ internal sealed class SessionMachine
     // The transports are tried in order without a pause; after the last one there is a pause.
     private void FailDial(long now)
     {
-        _transport = (_transport + 1) % _settings.TransportCount;
-        if (_transport > 0)
+        if (_order.TryNext())
             Dial(now);
         else if (_isClosing)
             Stop();
@@ -374,7 +374,7 @@ internal sealed class SessionMachine
         else if (isOnLine)
         {
             Put(SessionOutputKind.HangUp);
-            _transport = 0;
+            _order.Restart();
             Dial(now);
         }
 

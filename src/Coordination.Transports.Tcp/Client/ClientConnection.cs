@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Coordination.Protocol;
@@ -15,6 +16,7 @@ namespace Coordination.Transports.Tcp.Client;
 internal sealed partial class ClientConnection : ITransportConnection, ISendOwner
 {
     private readonly TcpTransport _transport;
+    private readonly ServerOrder _order;
     private readonly HostAddress _host;
     private readonly IConnectionSink _sink;
     private readonly Lock _gate = new();
@@ -34,9 +36,10 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
     private CloseReason _why = CloseReason.Unreachable;
     private volatile bool _isOver;
 
-    public ClientConnection(TcpTransport transport, HostAddress host, IConnectionSink sink)
+    public ClientConnection(TcpTransport transport, ServerOrder order, HostAddress host, IConnectionSink sink)
     {
         _transport = transport;
+        _order = order;
         _host = host;
         _sink = sink;
         _limits = new PeerLimits(transport.Options.MaxRequestBytes, transport.Options.MaxAnswerBytes);
@@ -178,9 +181,10 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
 
     private async Task ServeAsync()
     {
-        await DialAsync().ConfigureAwait(false);
+        IPEndPoint address = await DialAsync(_order.AddressesOf).ConfigureAwait(false);
         _connecting.Wait();
-        if (!await _transport.PlainRetriesOf(_host).RunAsync(TryShakeHandsAsync).ConfigureAwait(false))
+        PlainRetries retries = _transport.PlainRetriesOf(_host);
+        if (!await retries.RunAsync(isPlain => TryShakeHandsAsync(address, isPlain)).ConfigureAwait(false))
         {
             _why = CloseReason.Refused;
             _transport.OnRefused(_host, isGivenUp: _isOver);
@@ -188,6 +192,7 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
         }
 
         _transport.OnGreeted();
+        _order.OnGreeted(address);
         if (!await TryLogInAsync().ConfigureAwait(false))
         {
             Log.LoginRefused(_transport.Logger, _host);
@@ -199,21 +204,24 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
         await RelayAsync().ConfigureAwait(false);
     }
 
-    private async Task DialAsync()
+    private async Task<IPEndPoint> DialAsync(AddressFinder find)
     {
         _received.Skip(_received.Waiting.Length);
-        (_socket, _stream) = await _transport.DialAsync(_host, _disposing.Token).ConfigureAwait(false);
+        (_socket, _stream, IPEndPoint address) =
+            await _transport.DialAsync(_host, find, _disposing.Token).ConfigureAwait(false);
         if (_isOver)
             await _stream.DisposeAsync().ConfigureAwait(false);
+        return address;
     }
 
     /// <summary>Shakes hands. False if the server closes the connection without an answer.</summary>
-    private async Task<bool> TryShakeHandsAsync(bool isPlain)
+    private async Task<bool> TryShakeHandsAsync(IPEndPoint address, bool isPlain)
     {
         if (isPlain)
         {
             Log.RetriedPlain(_transport.Logger, _host);
-            await DialAsync().ConfigureAwait(false);
+            // Another address of the host may be another server, which would take the longer form.
+            await DialAsync((_, _) => [address]).ConfigureAwait(false);
         }
 
         using (var writer = new JuteWriter())

@@ -9,8 +9,8 @@ using Coordination.Work;
 namespace Coordination.Transports.Tcp.Client;
 
 /// <summary>
-/// Connects to one server. It resolves the name anew, and tries its addresses in random order. It blocks the caller's
-/// thread, and needs no other thread of the application.
+/// Connects to one server. It tries its addresses one after the other. It blocks the caller's thread, and needs no
+/// other thread of the application.
 /// </summary>
 internal static class Dialler
 {
@@ -20,17 +20,12 @@ internal static class Dialler
     /// <exception cref="SocketException">No address could be reached, or the name has none.</exception>
     /// <exception cref="OperationCanceledException">The time limit has passed, or the token was cancelled.</exception>
     public static async Task<DialledServer> DialAsync(
-        HostAddress host, TcpClientOptions options, CancellationToken cancellationToken)
+        HostAddress host, AddressFinder find, TcpClientOptions options, CancellationToken cancellationToken)
     {
         using CancellationTokenSource deadline = options.TimeProvider.CancelledAfter(options.ConnectTimeout);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        IPAddress[] addresses = IPAddress.TryParse(host.Host, out IPAddress? address)
-            ? [address]
-            : NameLookup.Find(host.Host, either.Token);
-        (options.Random ?? Random.Shared).Shuffle(addresses);
-
         SocketException? last = null;
-        foreach (IPAddress one in addresses)
+        foreach (IPEndPoint one in find(host, either.Token))
         {
             var socket = new Socket(one.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
             using CancellationTokenRegistration end = either.Token.UnsafeRegister(
@@ -39,8 +34,7 @@ internal static class Dialler
                 socket);
             try
             {
-                return await ConnectAsync(socket, new IPEndPoint(one, host.Port), options.Tls, host.Host)
-                    .ConfigureAwait(false);
+                return await ConnectAsync(socket, one, options.Tls, host.Host).ConfigureAwait(false);
             }
             catch (Exception error)
             {
@@ -61,12 +55,12 @@ internal static class Dialler
         socket.Connect(endPoint);
         var plain = new ClientSocket(socket, ArrivalPoller.Find());
         if (tls is null)
-            return new DialledServer(plain, plain);
+            return new DialledServer(plain, plain, endPoint);
         var secure = new SslStream(plain, leaveInnerStreamOpen: false);
         try
         {
             await secure.AuthenticateAsClientAsync(TlsHandshake.For(tls, host)).ConfigureAwait(false);
-            return new DialledServer(plain, secure);
+            return new DialledServer(plain, secure, endPoint);
         }
         catch
         {

@@ -17,13 +17,15 @@ internal sealed class NameLookup(string host) : IThreadPoolWorkItem
     /// <summary>Waits for the addresses of a host on the caller's thread.</summary>
     /// <exception cref="System.Net.Sockets.SocketException">It has none.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
-    public static IPAddress[] Find(string host, CancellationToken cancellationToken)
+    public static IPEndPoint[] Find(HostAddress server, CancellationToken cancellationToken)
     {
-        var lookup = new NameLookup(host);
+        if (IPAddress.TryParse(server.Host, out IPAddress? given))
+            return [new IPEndPoint(given, server.Port)];
+        var lookup = new NameLookup(server.Host);
         WorkScheduler.ThreadPool.PostApart(lookup);
         lookup._isDone.Wait(cancellationToken);
         lookup._error?.Throw();
-        return lookup._addresses;
+        return [.. lookup._addresses.Select(address => new IPEndPoint(address, server.Port))];
     }
 
     void IThreadPoolWorkItem.Execute()

@@ -1,3 +1,4 @@
+using System.Net;
 using Coordination.Protocol;
 using Coordination.Transports.Tcp.Tls;
 using Microsoft.Extensions.Logging;
@@ -47,4 +48,7 @@ public sealed class TcpClientOptions
 
     /// <summary>The log; none by default.</summary>
     public ILoggerFactory LoggerFactory { get; set; } = NullLoggerFactory.Instance;
+
+    /// <summary>Returns a new array with the addresses of a server.</summary>
+    internal Func<HostAddress, CancellationToken, IPEndPoint[]> Resolve { get; set; } = NameLookup.Find;
 }

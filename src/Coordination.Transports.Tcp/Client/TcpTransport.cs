@@ -9,13 +9,13 @@ namespace Coordination.Transports.Tcp.Client;
 
 /// <summary>
 /// Connects to servers that speak ZooKeeper's protocol: servers of this library, or an Apache ZooKeeper ensemble. The
-/// list of servers is shuffled once, and each connection goes to the next one. The client itself reconnects, resumes
-/// its session and arms its watches again.
+/// list of servers is shuffled once, and each connection of a client goes to the next one. The client itself
+/// reconnects, resumes its session and arms its watches again.
 /// </summary>
 /// <remarks>
 /// Servers of this library are recognised by the handshake (RAFT.md §6.4). Others see only ZooKeeper's protocol.
 /// </remarks>
-public sealed partial class TcpTransport : ITransport, IExplainedTransport
+public sealed partial class TcpTransport : ITransport, IExplainedTransport, ISharedTransport
 {
     /// <summary>How many refusals by each server are not logged, because it may be starting.</summary>
     private const int MostSilentRefusals = 3;
@@ -26,7 +26,8 @@ public sealed partial class TcpTransport : ITransport, IExplainedTransport
     private readonly HostAddress[] _hosts;
     private readonly Dictionary<HostAddress, PlainRetries> _plainRetries;
     private readonly Obstacle _obstacle = new();
-    private int _next = -1;
+    private readonly ServerOrder _order; // For callers of Open, such as a transport that wraps this one.
+    private uint _clients;
 
     // Servers that could not be reached, one after the other.
     private int _unreached;
@@ -49,6 +50,7 @@ public sealed partial class TcpTransport : ITransport, IExplainedTransport
         Servers = connectionString;
         _hosts = [.. connectionString.Hosts];
         (Options.Random ?? Random.Shared).Shuffle(_hosts);
+        _order = new ServerOrder(this, _hosts, first: 0);
         _plainRetries = _hosts.Distinct().ToDictionary(static host => host, static _ => new PlainRetries());
 
         // Apache ZooKeeper limits paths and transactions only by the frame. So the answers may have any path and any
@@ -80,21 +82,24 @@ public sealed partial class TcpTransport : ITransport, IExplainedTransport
     public ITransportConnection Open(IConnectionSink sink)
     {
         ArgumentNullException.ThrowIfNull(sink);
-        var connection = new ClientConnection(this, NextHost(), sink);
-        connection.Start();
-        return connection;
+        return _order.Open(sink);
     }
+
+    ITransport ISharedTransport.ForOneClient() =>
+        new ServerOrder(this, _hosts, first: (int)((Interlocked.Increment(ref _clients) - 1) % _hosts.Length));
 
     /// <summary>The servers, as messages name them.</summary>
     public override string ToString() => $"the servers {Servers}";
 
     /// <summary>Connects to one server. When all of them have failed, that is logged once.</summary>
-    internal async Task<DialledServer> DialAsync(HostAddress host, CancellationToken cancellationToken)
+    internal async Task<DialledServer> DialAsync(
+        HostAddress host, AddressFinder find, CancellationToken cancellationToken)
     {
         _obstacle.Begin(host);
         try
         {
-            DialledServer server = await Dialler.DialAsync(host, Options, cancellationToken).ConfigureAwait(false);
+            DialledServer server =
+                await Dialler.DialAsync(host, find, Options, cancellationToken).ConfigureAwait(false);
             Volatile.Write(ref _unreached, 0);
             _obstacle.Reached(host);
             Log.Dialled(Logger, host);
@@ -154,6 +159,4 @@ public sealed partial class TcpTransport : ITransport, IExplainedTransport
 
     /// <summary>Decides about plain handshakes with a server.</summary>
     internal PlainRetries PlainRetriesOf(HostAddress host) => _plainRetries[host];
-
-    private HostAddress NextHost() => _hosts[(uint)Interlocked.Increment(ref _next) % (uint)_hosts.Length];
 }

@@ -12,26 +12,36 @@ internal static class HastyWriter
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
-    public static async Task RunAsync(Testing.Simulation simulation)
+    public static Task RunAsync(Testing.Simulation simulation) => RunAsync(simulation, Patience);
+
+    public static async Task RunAsync(Testing.Simulation simulation, TimeSpan patience)
     {
         SimulatedEnsemble cluster = simulation.Cluster();
         while (!cluster.IsServing)
             await simulation.TimeProvider.DelayAsync(Pause);
-        simulation.Spawn("writer", WriteAsync);
+        simulation.Spawn("writer", process => WriteAsync(process, patience));
         await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(15));
     }
 
-    private static async Task WriteAsync(SimulatedProcess process)
+    private static async Task WriteAsync(SimulatedProcess process, TimeSpan patience)
     {
-        await process.Client.CreateAsync("/a");
+        await HurryAsync(process, process.Client.CreateAsync("/a").AsTask(), patience);
         while (true)
         {
-            TimeSpan asked = process.Simulation.Elapsed;
-            await process.Client.SetAsync("/a", new byte[1]);
-            TimeSpan took = process.Simulation.Elapsed - asked;
-            if (took > Patience)
-                throw new InvalidOperationException($"A write took {took}.");
+            await HurryAsync(process, process.Client.SetAsync("/a", new byte[1]).AsTask(), patience);
             await process.TimeProvider.DelayAsync(Pause);
+        }
+    }
+
+    private static async Task HurryAsync(SimulatedProcess process, Task write, TimeSpan patience)
+    {
+        try
+        {
+            await write.WaitAsync(patience, process.TimeProvider);
+        }
+        catch (TimeoutException)
+        {
+            throw new InvalidOperationException($"A write took more than {patience}.");
         }
     }
 }

@@ -12,15 +12,41 @@ public sealed class SessionDiallingTests : SessionMachineFixture
     {
         SessionMachine machine = Make(transports: 3);
         machine.Start(0);
-        var tried = new List<int>();
-        while (machine.Phase == SessionPhase.Dialling)
-        {
-            tried.AddRange(Take(machine).Where(output => output.Kind == Dial).Select(output => output.Transport));
-            machine.Closed(1, CloseReason.Unreachable);
-        }
 
-        Assert.Equal([0, 1, 2], tried);
+        Assert.Equal([0, 1, 2], FailRound(machine, now: 1));
         Assert.Equal(SessionPhase.BackingOff, machine.Phase);
+    }
+
+    [Theory]
+    [InlineData(0, new[] { 1, 2, 0 })]
+    [InlineData(1, new[] { 0, 2, 1 })]
+    [InlineData(2, new[] { 0, 1, 2 })]
+    public void A_transport_whose_server_fell_silent_is_tried_last(int silent, int[] order)
+    {
+        SessionMachine machine = Make(transports: 3);
+        machine.Start(0);
+        for (int transport = 0; transport < silent; transport++)
+            machine.Closed(0, CloseReason.Unreachable);
+        machine.Connected(0, Granted(1));
+        Take(machine);
+
+        Assert.Equal(order, FailRound(machine, TickUntilDialling(machine)));
+        Assert.Equal(order, FailRound(machine, TickUntilDialling(machine)));
+    }
+
+    [Fact]
+    public void After_a_closed_connection_the_first_transport_is_the_first_again()
+    {
+        SessionMachine machine = Make(transports: 3);
+        machine.Start(0);
+        machine.Connected(0, Granted(1));
+        long now = TickUntilDialling(machine);
+        machine.Connected(now, Granted(1));
+        Take(machine);
+
+        machine.Closed(now, CloseReason.Disconnected);
+
+        Assert.Equal([0, 1, 2], FailRound(machine, TickUntilDialling(machine)));
     }
 
     [Fact]
@@ -146,5 +172,25 @@ public sealed class SessionDiallingTests : SessionMachineFixture
         }
 
         Assert.Equal([3_000, 6_000, 8_100, 8_100], limits);
+    }
+
+    private static long TickUntilDialling(SessionMachine machine)
+    {
+        long now = 0;
+        while (machine.Phase != SessionPhase.Dialling)
+            machine.Tick(now = machine.NextDue);
+        return now;
+    }
+
+    private static List<int> FailRound(SessionMachine machine, long now)
+    {
+        var tried = new List<int>();
+        while (machine.Phase == SessionPhase.Dialling)
+        {
+            tried.AddRange(Take(machine).Where(output => output.Kind == Dial).Select(output => output.Transport));
+            machine.Closed(now, CloseReason.Unreachable);
+        }
+
+        return tried;
     }
 }

@@ -26,7 +26,7 @@ public sealed class UnreachableTests
         for (int attempt = 0; attempt < 3; attempt++)
         {
             await Assert.ThrowsAnyAsync<SocketException>(
-                () => transport.DialAsync(new HostAddress("127.0.0.1", PortOf(taken)), Stop));
+                () => transport.DialAsync(new HostAddress("127.0.0.1", PortOf(taken)), NameLookup.Find, Stop));
         }
 
         string line = Assert.Single(logger.Lines, static one => one.Id == Unreachable).Text;
@@ -49,7 +49,7 @@ public sealed class UnreachableTests
         });
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
-            () => transport.DialAsync(new HostAddress("127.0.0.1", PortOf(silent.Server)), Stop));
+            () => transport.DialAsync(new HostAddress("127.0.0.1", PortOf(silent.Server)), NameLookup.Find, Stop));
 
         string line = Assert.Single(logger.Lines, static one => one.Id == Unreachable).Text;
         Assert.Contains("it has not answered for 0.1 s", line, StringComparison.Ordinal);

@@ -1,0 +1,6 @@
+using System.Net;
+
+namespace Coordination.Transports.Tcp.Client;
+
+/// <summary>Returns the addresses of a server, in the order in which to try them. It may block.</summary>
+internal delegate IEnumerable<IPEndPoint> AddressFinder(HostAddress host, CancellationToken cancellationToken);

@@ -16,8 +16,8 @@ namespace Coordination.Transports.Tcp.Client;
 internal sealed partial class ClientConnection : ITransportConnection, ISendOwner
 {
     private readonly TcpTransport _transport;
-    private readonly ServerOrder _order;
     private readonly HostAddress _host;
+    private readonly AddressFinder _find;
     private readonly IConnectionSink _sink;
     private readonly Lock _gate = new();
     private readonly ManualResetEventSlim _connecting = new();
@@ -36,11 +36,11 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
     private CloseReason _why = CloseReason.Unreachable;
     private volatile bool _isOver;
 
-    public ClientConnection(TcpTransport transport, ServerOrder order, HostAddress host, IConnectionSink sink)
+    public ClientConnection(TcpTransport transport, HostAddress host, AddressFinder find, IConnectionSink sink)
     {
         _transport = transport;
-        _order = order;
         _host = host;
+        _find = find;
         _sink = sink;
         _limits = new PeerLimits(transport.Options.MaxRequestBytes, transport.Options.MaxAnswerBytes);
     }
@@ -181,7 +181,7 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
 
     private async Task ServeAsync()
     {
-        IPEndPoint address = await DialAsync(_order.AddressesOf).ConfigureAwait(false);
+        IPEndPoint address = await DialAsync(_find).ConfigureAwait(false);
         _connecting.Wait();
         PlainRetries retries = _transport.PlainRetriesOf(_host);
         if (!await retries.RunAsync(isPlain => TryShakeHandsAsync(address, isPlain)).ConfigureAwait(false))
@@ -192,7 +192,6 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
         }
 
         _transport.OnGreeted();
-        _order.OnGreeted(address);
         if (!await TryLogInAsync().ConfigureAwait(false))
         {
             Log.LoginRefused(_transport.Logger, _host);
@@ -221,7 +220,7 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
         {
             Log.RetriedPlain(_transport.Logger, _host);
             // Another address of the host may be another server, which would take the longer form.
-            await DialAsync((_, _) => [address]).ConfigureAwait(false);
+            await DialAsync((_, _) => [(address, IsLast: true)]).ConfigureAwait(false);
         }
 
         using (var writer = new JuteWriter())

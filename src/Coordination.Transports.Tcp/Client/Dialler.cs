@@ -14,6 +14,10 @@ namespace Coordination.Transports.Tcp.Client;
 /// </summary>
 internal static class Dialler
 {
+    // How long an address may take to accept a connection if the host has another one to try. Packets to an outdated
+    // address, or over a broken IPv6 route, get no answer at all.
+    private static readonly TimeSpan PatiencePerAddress = TimeSpan.FromSeconds(1);
+
     /// <summary>Connects; the caller owns what it gets.</summary>
     /// <exception cref="AuthenticationException">The server has the wrong identity, or refuses the client.</exception>
     /// <exception cref="IOException">The server broke off the TLS handshake.</exception>
@@ -25,16 +29,17 @@ internal static class Dialler
         using CancellationTokenSource deadline = options.TimeProvider.CancelledAfter(options.ConnectTimeout);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         SocketException? last = null;
-        foreach (IPEndPoint one in find(host, either.Token))
+        foreach ((IPEndPoint one, bool isLast) in find(host, either.Token))
         {
             var socket = new Socket(one.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-            using CancellationTokenRegistration end = either.Token.UnsafeRegister(
-                // Not null: it is the state handed over. Apart, as closing waits for the thread that connects.
-                static state => WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(((Socket)state!).Dispose)),
-                socket);
+            using CancellationTokenRegistration end = CloseOn(socket, either.Token);
             try
             {
-                return await ConnectAsync(socket, one, options.Tls, host.Host).ConfigureAwait(false);
+                if (isLast)
+                    socket.Connect(one);
+                else
+                    ConnectSoon(socket, one, options.TimeProvider);
+                return await OpenAsync(socket, one, options.Tls, host.Host).ConfigureAwait(false);
             }
             catch (Exception error)
             {
@@ -49,10 +54,31 @@ internal static class Dialler
         throw last ?? new SocketException((int)SocketError.HostNotFound);
     }
 
-    private static async Task<DialledServer> ConnectAsync(
+    private static CancellationTokenRegistration CloseOn(Socket socket, CancellationToken end) => end.UnsafeRegister(
+        // Not null: it is the state handed over. Apart, as closing waits for the thread that connects.
+        static state => WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(((Socket)state!).Dispose)),
+        socket);
+
+    private static void ConnectSoon(Socket socket, IPEndPoint endPoint, TimeProvider time)
+    {
+        using CancellationTokenSource patience = time.CancelledAfter(PatiencePerAddress);
+        try
+        {
+            using CancellationTokenRegistration end = CloseOn(socket, patience.Token);
+            socket.Connect(endPoint);
+        }
+        catch (ObjectDisposedException) when (patience.IsCancellationRequested)
+        {
+            // It is reported as a time-out.
+        }
+
+        if (patience.IsCancellationRequested)
+            throw new SocketException((int)SocketError.TimedOut);
+    }
+
+    private static async Task<DialledServer> OpenAsync(
         Socket socket, IPEndPoint endPoint, TlsClientOptions? tls, string host)
     {
-        socket.Connect(endPoint);
         var plain = new ClientSocket(socket, ArrivalPoller.Find());
         if (tls is null)
             return new DialledServer(plain, plain, endPoint);

@@ -27,10 +27,9 @@ public sealed partial class TcpTransport : ITransport, IExplainedTransport, ISha
     private readonly Dictionary<HostAddress, PlainRetries> _plainRetries;
     private readonly Obstacle _obstacle = new();
     private readonly ServerOrder _order; // For callers of Open, such as a transport that wraps this one.
+    private readonly Lock _gate = new();
+    private readonly HashSet<HostAddress> _unreached = []; // Since any server was reached.
     private uint _clients;
-
-    // Servers that could not be reached, one after the other.
-    private int _unreached;
 
     // Handshakes that were not answered, one after the other.
     private int _refusals;
@@ -100,7 +99,8 @@ public sealed partial class TcpTransport : ITransport, IExplainedTransport, ISha
         {
             DialledServer server =
                 await Dialler.DialAsync(host, find, Options, cancellationToken).ConfigureAwait(false);
-            Volatile.Write(ref _unreached, 0);
+            lock (_gate)
+                _unreached.Clear();
             _obstacle.Reached(host);
             Log.Dialled(Logger, host);
             return server;
@@ -108,10 +108,16 @@ public sealed partial class TcpTransport : ITransport, IExplainedTransport, ISha
         catch (Exception error) when (!cancellationToken.IsCancellationRequested)
         {
             _obstacle.Fail($"{host} cannot be reached ('{Describe(error)}')");
-            if (Interlocked.Increment(ref _unreached) == _hosts.Length)
+            if (IsLastToFail(host))
                 Log.Unreachable(Logger, Servers, host, Describe(error));
             throw;
         }
+    }
+
+    private bool IsLastToFail(HostAddress host)
+    {
+        lock (_gate)
+            return _unreached.Add(host) && _unreached.IsSupersetOf(_hosts);
     }
 
     private string Describe(Exception error) => error is OperationCanceledException

@@ -19,7 +19,6 @@ public sealed class ServerOrderTests
     {
         ServerOrder order = OrderOf(addresses: 3, seed);
         IPEndPoint left = Try(order);
-        order.OnGreeted(left);
 
         IPEndPoint[] round = [Try(order), Try(order), Try(order)];
 
@@ -28,18 +27,34 @@ public sealed class ServerOrderTests
         Assert.Equal(round, [Try(order), Try(order), Try(order)]);
     }
 
-    [Theory, MemberData(nameof(Seeds))]
-    public void An_address_that_has_failed_is_not_tried_while_two_others_answer(int seed)
+    [Fact]
+    public void Beyond_its_limit_a_client_forgets_the_oldest_address()
     {
-        ServerOrder order = OrderOf(addresses: 3, seed);
-        IPEndPoint failed = Try(order);
+        ServerOrder order = OrderOf(ServerOrder.MostRemembered + 1, seed: 1);
 
-        for (int connection = 0; connection < 6; connection++)
-        {
-            IPEndPoint next = Try(order);
-            Assert.NotEqual(failed, next);
-            order.OnGreeted(next);
-        }
+        IPEndPoint[] round = [.. order.AddressesOf(Host, Stop).Select(one => one.Address)];
+
+        Assert.Equal(round[..2], [Try(order), Try(order)]);
+    }
+
+    [Fact]
+    public async Task An_address_that_drops_packets_does_not_hold_up_the_next_one()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux is known to drop what exceeds a backlog.");
+        using var full = new TcpListener(IPAddress.Loopback, 0);
+        full.Start(backlog: 0);
+        using var filling = new TcpClient();
+        await filling.ConnectAsync((IPEndPoint)full.LocalEndpoint, Stop);
+        await using TcpWorld world = TcpWorld.Start();
+
+        DialledServer server = await Dialler.DialAsync(
+            Host,
+            (_, _) => [((IPEndPoint)full.LocalEndpoint, IsLast: false), (world.Server.EndPoint, IsLast: true)],
+            new TcpClientOptions { ConnectTimeout = TimeSpan.FromMinutes(1) },
+            Stop);
+
+        await server.Stream.DisposeAsync();
+        Assert.Equal(world.Server.EndPoint, server.Address);
     }
 
     [Fact]
@@ -107,5 +122,5 @@ public sealed class ServerOrderTests
         return new ServerOrder(new TcpTransport(ConnectionString.Parse($"{Host}"), options), [Host], first: 0);
     }
 
-    private static IPEndPoint Try(ServerOrder order) => order.AddressesOf(Host, Stop).First();
+    private static IPEndPoint Try(ServerOrder order) => order.AddressesOf(Host, Stop).First().Address;
 }

@@ -26,13 +26,29 @@ public sealed class UnreachableTests
         for (int attempt = 0; attempt < 3; attempt++)
         {
             await Assert.ThrowsAnyAsync<SocketException>(
-                () => transport.DialAsync(new HostAddress("127.0.0.1", PortOf(taken)), NameLookup.Find, Stop));
+                () => transport.DialAsync(new HostAddress("127.0.0.1", PortOf(taken)), Loopback, Stop));
         }
 
         string line = Assert.Single(logger.Lines, static one => one.Id == Unreachable).Text;
         Assert.StartsWith($"No server of '{server}' can be reached. The last attempt was {server} ('", line);
         Assert.Contains("refused", line, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain(logger.Lines, static one => one.Level >= LogLevel.Warning); // The client warns later.
+    }
+
+    [Fact]
+    public async Task Two_failures_of_one_server_say_nothing_about_the_other()
+    {
+        using var taken = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        taken.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        var logger = new RecordingLogger();
+        ConnectionString servers = ConnectionString.Parse($"a:{PortOf(taken)},b:{PortOf(taken)}");
+        var transport = new TcpTransport(servers, new TcpClientOptions { LoggerFactory = logger });
+
+        foreach (int at in (int[])[0, 0, 1])
+            await Assert.ThrowsAnyAsync<SocketException>(() => transport.DialAsync(servers.Hosts[at], Loopback, Stop));
+
+        string line = Assert.Single(logger.Lines, static one => one.Id == Unreachable).Text;
+        Assert.Contains("The last attempt was b:", line, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -49,7 +65,7 @@ public sealed class UnreachableTests
         });
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
-            () => transport.DialAsync(new HostAddress("127.0.0.1", PortOf(silent.Server)), NameLookup.Find, Stop));
+            () => transport.DialAsync(new HostAddress("127.0.0.1", PortOf(silent.Server)), Loopback, Stop));
 
         string line = Assert.Single(logger.Lines, static one => one.Id == Unreachable).Text;
         Assert.Contains("it has not answered for 0.1 s", line, StringComparison.Ordinal);
@@ -80,6 +96,9 @@ public sealed class UnreachableTests
     }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    private static IEnumerable<(IPEndPoint, bool)> Loopback(HostAddress host, CancellationToken _) =>
+        [(new IPEndPoint(IPAddress.Loopback, host.Port), true)];
 
     private static int PortOf(Socket socket) => ((IPEndPoint)socket.LocalEndPoint!).Port; // Not null: it is bound.
 }

@@ -116,9 +116,11 @@ internal sealed class CodeOutline
     {
         string name = "";
         int angles = 0;
-        for (; at < _tokens.Count && _tokens[at].Text is not ("(" or "{" or "=" or "=>" or ";"); at++)
+        for (; at < _tokens.Count && _tokens[at].Text is not ("{" or "=" or "=>" or ";"); at++)
         {
             string text = _tokens[at].Text;
+            if (text == "(" && angles == 0)
+                break;
             angles += text switch { "<" => 1, ">" => -1, _ => 0 };
             if (angles == 0 && (char.IsLetter(text[0]) || text[0] is '_' or '@'))
                 name = text;

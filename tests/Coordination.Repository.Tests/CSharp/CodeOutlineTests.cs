@@ -7,6 +7,7 @@ public sealed class CodeOutlineTests
     [InlineData("internal readonly record struct B(int X);", "record", "B")]
     [InlineData("[X(1)] file interface C;", "interface", "C")]
     [InlineData("public delegate Task<int> D<T>(T t);", "delegate", "D")]
+    [InlineData("public delegate List<(int A, int B)> D(int a);", "delegate", "D")]
     [InlineData("enum E { X = 1, Y }", "enum", "E")]
     public void Types_are_found(string source, string kind, string name)
     {

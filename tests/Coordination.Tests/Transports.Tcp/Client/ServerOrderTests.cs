@@ -40,9 +40,8 @@ public sealed class ServerOrderTests
     [Fact]
     public async Task An_address_that_drops_packets_does_not_hold_up_the_next_one()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux is known to drop what exceeds a backlog.");
         using var full = new TcpListener(IPAddress.Loopback, 0);
-        full.Start(backlog: 0);
+        full.Start(backlog: OperatingSystem.IsLinux() ? 0 : 1); // Linux queues one connection more.
         using var filling = new TcpClient();
         await filling.ConnectAsync((IPEndPoint)full.LocalEndpoint, Stop);
         await using TcpWorld world = TcpWorld.Start();

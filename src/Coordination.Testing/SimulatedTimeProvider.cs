@@ -71,9 +71,11 @@ public sealed class SimulatedTimeProvider : TimeProvider, IWorkScheduler
     internal void Enqueue(SimulatedTimer timer, TimeSpan after, int version) =>
         _kernel.Enqueue(_process, timer, DueTicks(after), version);
 
-    // Most clocks do not drift, and every step of a run asks for the time. A division of 128 bits is slow.
+    // The whole product would need 128 bits. Their division is slow, and every step of a run asks for the time.
+    private static long Scale(long ticks, long times, long by) => (ticks / by * times) + (ticks % by * times / by);
+
     private long LocalTicks(long ticks) =>
-        _machine.DriftPpm == 0 ? ticks : ticks + (long)((Int128)ticks * _machine.DriftPpm / Million);
+        _machine.DriftPpm == 0 ? ticks : ticks + Scale(ticks, _machine.DriftPpm, Million);
 
     // The first moment at which this clock has moved on by the whole time: no timer fires early by the clock it belongs
     // to.
@@ -83,7 +85,7 @@ public sealed class SimulatedTimeProvider : TimeProvider, IWorkScheduler
         if (_machine.DriftPpm == 0)
             return now + after.Ticks;
         long due = LocalTicks(now) + after.Ticks;
-        long ticks = now + (long)((Int128)after.Ticks * Million / (Million + _machine.DriftPpm));
+        long ticks = now + Scale(after.Ticks, Million, Million + _machine.DriftPpm);
         while (LocalTicks(ticks) < due)
             ticks++;
         return ticks;

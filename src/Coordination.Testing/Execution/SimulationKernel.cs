@@ -12,7 +12,7 @@ internal sealed class SimulationKernel
     /// <summary>The number of events that the page of a failure can show.</summary>
     private const int LeastEventsKept = 5_000;
 
-    private readonly PriorityQueue<QueuedItem, Rank> _queue = new();
+    private readonly SlottedQueue<QueuedItem, Rank> _queue = new();
     private readonly ThreadRelay _threads;
     private readonly ManualResetEventSlim _failed = new();
     private Exception? _failure;

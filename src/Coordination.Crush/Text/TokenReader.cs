@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 
 namespace Coordination.Crush;
@@ -7,6 +8,9 @@ namespace Coordination.Crush;
 /// </summary>
 internal sealed class TokenReader
 {
+    private static readonly SearchValues<char> WordCharacters =
+        SearchValues.Create("+-._0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz");
+
     private readonly List<Token> _tokens = [];
     private readonly Token _end;
     private int _next;
@@ -86,14 +90,10 @@ internal sealed class TokenReader
         return (long)Int128.Clamp(value, long.MinValue, long.MaxValue);
     }
 
-    private static bool IsWordCharacter(char c) => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.' or '+';
-
     private static int LengthOfWord(ReadOnlySpan<char> text)
     {
-        int length = 0;
-        while (length < text.Length && IsWordCharacter(text[length]))
-            length++;
-        return length;
+        int length = text.IndexOfAnyExcept(WordCharacters);
+        return length < 0 ? text.Length : length;
     }
 
     private static int LengthOfComment(ReadOnlySpan<char> text)

@@ -1,3 +1,5 @@
+using System.Buffers.Binary;
+
 namespace Coordination.Raft.Internal;
 
 /// <summary>
@@ -21,6 +23,8 @@ internal struct StateHash
     public void Add(ReadOnlySpan<byte> bytes)
     {
         Add(bytes.Length);
+        for (; bytes.Length >= sizeof(long); bytes = bytes[sizeof(long)..])
+            Add(BinaryPrimitives.ReadInt64LittleEndian(bytes));
         foreach (byte value in bytes)
             Add(value);
     }

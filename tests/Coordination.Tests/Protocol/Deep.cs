@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Globalization;
 using System.Reflection;
+using System.Security.Cryptography;
 using System.Text;
 
 namespace Coordination.Tests.Protocol;
@@ -10,6 +11,8 @@ namespace Coordination.Tests.Protocol;
 /// </summary>
 internal static class Deep
 {
+    private const int MostBytesShown = 4_096;
+
     public static string Text(object? value)
     {
         var text = new StringBuilder();
@@ -26,6 +29,9 @@ internal static class Deep
                 break;
             case IFormattable number when value.GetType().IsPrimitive:
                 text.Append(number.ToString(null, CultureInfo.InvariantCulture));
+                break;
+            case ReadOnlyMemory<byte> { Length: > MostBytesShown } bytes:
+                text.Append(bytes.Length).Append(" bytes #").Append(Convert.ToHexString(SHA512.HashData(bytes.Span)));
                 break;
             case ReadOnlyMemory<byte> bytes:
                 text.Append(Convert.ToHexString(bytes.Span));

@@ -1,5 +1,6 @@
 using Coordination.Internal;
 using Coordination.Requests;
+using Coordination.Testing;
 using Coordination.Tree;
 using Coordination.Tree.Commands;
 using Coordination.Tree.Security;
@@ -89,7 +90,7 @@ internal sealed class RandomCommands(int seed)
 
         ZPath path = $"/wide/{_random.Next(MostZnodes)}";
         byte[] data = new byte[_random.Next(MostBytes)];
-        _random.NextBytes(data);
+        new SeededRandom((ulong)_random.Next()).NextBytes(data); // Random draws once for each byte.
         return _random.Next(10) switch
         {
             < 6 => new CreateRequest(path, data, Acl.Open, CreateMode.Persistent),

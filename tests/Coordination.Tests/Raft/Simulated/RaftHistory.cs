@@ -14,6 +14,7 @@ internal sealed class RaftHistory
     private Dictionary<long, byte> _leaders = [];
     private Dictionary<(byte Voter, long Term), byte> _votes = [];
     private List<(Entry Entry, long CommittedIn, ulong State)> _committed = [];
+    private bool _isShared;
 
     /// <summary>The last entry that is known to be committed anywhere.</summary>
     public long LastIndex => _committed.Count;
@@ -47,17 +48,24 @@ internal sealed class RaftHistory
         Assert.True(
             core.Role != RaftRole.Leader || core.State.Log.TermAt(core.Commit) == core.Term,
             $"Entry {core.Commit} of an earlier term is committed by counting.");
+        Unshare();
         _committed.Add((entry, core.Term, Chain(replica.State, entry)));
     }
 
     public void Check(RaftReplica replica)
     {
-        if (replica.Core is not { } core)
+        if (replica.Core is not { Role: RaftRole.Leader } core)
             return;
-        if (core.Role == RaftRole.Leader && _leaders.TryAdd(core.Term, core.Leader))
+        if (!_leaders.TryGetValue(core.Term, out byte leader))
+        {
+            Unshare();
+            _leaders.Add(core.Term, core.Leader);
             CheckCompleteness(core);
-        Assert.True(
-            core.Role != RaftRole.Leader || _leaders[core.Term] == core.Leader, $"Term {core.Term} has two leaders.");
+        }
+        else if (leader != core.Leader)
+        {
+            Assert.Fail($"Term {core.Term} has two leaders.");
+        }
     }
 
     /// <summary>Log matching, of a replica whose log has changed.</summary>
@@ -75,6 +83,7 @@ internal sealed class RaftHistory
     {
         if (letter.Message is not VoteAnswer { IsPreVote: false, IsGranted: true } vote)
             return;
+        Unshare();
         bool isFirst = _votes.TryAdd((letter.From, vote.Campaign), letter.To);
         Assert.True(
             isFirst || _votes[(letter.From, vote.Campaign)] == letter.To,
@@ -89,8 +98,18 @@ internal sealed class RaftHistory
             hash.Add((term << 32) | entry.Term);
     }
 
-    public RaftHistory Clone() =>
-        new() { _leaders = new(_leaders), _votes = new(_votes), _committed = [.. _committed] };
+    /// <summary>Most moves add nothing to the history, so its lists are copied when one does.</summary>
+    public RaftHistory Clone()
+    {
+        _isShared = true;
+        return (RaftHistory)MemberwiseClone();
+    }
+
+    private void Unshare()
+    {
+        if (_isShared)
+            (_leaders, _votes, _committed, _isShared) = (new(_leaders), new(_votes), [.. _committed], false);
+    }
 
     private static bool IsSame(Entry a, Entry b) =>
         a.Term == b.Term && a.Kind == b.Kind && a.Payload.Span.SequenceEqual(b.Payload.Span);
@@ -122,10 +141,13 @@ internal sealed class RaftHistory
         bool isSame = false;
         for (long i = Math.Min(a.LastIndex, b.LastIndex); i > Math.Max(a.Start.Index, b.Start.Index); i--)
         {
-            bool isSameHere = IsSame(a[i], b[i]);
-            Assert.True(isSameHere || !isSame, $"Two logs differ at {i} and agree behind it.");
-            isSame |= a[i].Term == b[i].Term;
-            Assert.True(isSameHere || !isSame, $"Two entries of one term differ at {i}.");
+            (Entry ofOne, Entry ofOther) = (a[i], b[i]);
+            if (IsSame(ofOne, ofOther))
+                isSame = true;
+            else if (isSame)
+                Assert.Fail($"Two logs differ at {i} and agree behind it.");
+            else if (ofOne.Term == ofOther.Term)
+                Assert.Fail($"Two entries of one term differ at {i}.");
         }
     }
 }

@@ -13,7 +13,7 @@ internal sealed class RaftWorld
     /// <param name="replicas">Those above are there to be added.</param>
     public RaftWorld(int voters, int replicas = 0, ulong seed = 1, Func<RaftConfig, RaftConfig>? configure = null)
     {
-        Seed = seed;
+        (Seed, Network, SnapshotsUnderWay, History) = (seed, [], [], new());
         var members = new Membership([.. Enumerable.Range(1, voters).Select(id => MemberOf(id, MemberRoles.Voter))]);
         _replicas = new RaftReplica[Math.Max(voters, replicas)];
         for (int i = 0; i < _replicas.Length; i++)
@@ -41,11 +41,11 @@ internal sealed class RaftWorld
 
     public IReadOnlyList<RaftReplica> Replicas => _replicas;
 
-    public List<RaftLetter> Network { get; } = [];
+    public List<RaftLetter> Network { get; }
 
-    public List<(byte From, byte To)> SnapshotsUnderWay { get; } = [];
+    public List<(byte From, byte To)> SnapshotsUnderWay { get; }
 
-    public RaftHistory History { get; } = new();
+    public RaftHistory History { get; }
 
     /// <summary>What the cores said, for stories; not kept unless asked for.</summary>
     public List<(byte Replica, RaftOutput Output)>? Told { get; set; }

@@ -14,6 +14,9 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="changed">Called with true when a lull begins, and with false when it ends.</param>
 internal sealed class Lull(EnsembleCounters counters, Action<bool> changed)
 {
+    /// <summary>The time between two looks. A lull is found after one or two of them, and its end after one.</summary>
+    public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+
     // One client that writes without a break makes more requests than this, even on a slow disk.
     private const int MostPerSecond = 20;
 

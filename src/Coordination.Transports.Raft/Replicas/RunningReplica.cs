@@ -338,9 +338,9 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     private void BeginParts(ReplicaParts parts)
     {
         var tick = new CoreMessage(RaftInput.Tick.Instance);
-        TimeSpan interval = IsAlone ? ReplicaWatch.IntervalAlone : _options.Tick;
         Lull? lull = IsAlone && _options.Snapshots.ShareInLull is not null
             ? new Lull(Ensemble.Counters, parts.OnLull) : null;
+        TimeSpan interval = !IsAlone ? _options.Tick : lull is null ? ReplicaWatch.IntervalAlone : Lull.Interval;
         _ticks = _options.TimeProvider.CreateOwnTimer(OnTick, null, IsAlone ? interval : TimeSpan.Zero, interval);
         if (IsAlone)
             parts.Core.Post(tick);

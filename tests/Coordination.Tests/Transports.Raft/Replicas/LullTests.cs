@@ -91,7 +91,7 @@ public sealed class LullTests
         await SetAsync(client, sets);
         await ReadAsync(simulation, client);
         Assert.Equal(before, NewestOf(world));
-        await simulation.TimeProvider.DelayAsync(LongEnough);
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromMilliseconds(600));
 
         Assert.Equal(isTaken, NewestOf(world) > before);
     });

@@ -16,7 +16,7 @@ internal static class Dialler
 {
     // How long an address may take to accept a connection if the host has another one to try. Packets to an outdated
     // address, or over a broken IPv6 route, get no answer at all.
-    private static readonly TimeSpan PatiencePerAddress = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan FirstPatience = TimeSpan.FromSeconds(1);
 
     /// <summary>Connects; the caller owns what it gets.</summary>
     /// <exception cref="AuthenticationException">The server has the wrong identity, or refuses the client.</exception>
@@ -29,21 +29,27 @@ internal static class Dialler
         using CancellationTokenSource deadline = options.TimeProvider.CancelledAfter(options.ConnectTimeout);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         SocketException? last = null;
-        foreach ((IPEndPoint one, bool isLast) in find(host, either.Token))
+        Queue<(IPEndPoint Address, TimeSpan Patience)> silent = [];
+        foreach ((IPEndPoint one, TimeSpan? patience) in Attempts(find(host, either.Token), silent))
         {
-            var socket = new Socket(one.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-            using CancellationTokenRegistration end = CloseOn(socket, either.Token);
+            Socket? socket = null;
             try
             {
-                if (isLast)
+                socket = new Socket(one.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+                using CancellationTokenRegistration end = CloseOn(socket, either.Token);
+                if (patience is null)
                     socket.Connect(one);
-                else
-                    ConnectSoon(socket, one, options.TimeProvider);
+                else if (!TryConnect(socket, one, patience.Value, options.TimeProvider))
+                {
+                    silent.Enqueue((one, 2 * patience.Value));
+                    throw new SocketException((int)SocketError.TimedOut);
+                }
+
                 return await OpenAsync(socket, one, options.Tls, host.Host).ConfigureAwait(false);
             }
             catch (Exception error)
             {
-                socket.Dispose();
+                socket?.Dispose();
                 either.Token.ThrowIfCancellationRequested();
                 last = error as SocketException;
                 if (last is null)
@@ -54,26 +60,36 @@ internal static class Dialler
         throw last ?? new SocketException((int)SocketError.HostNotFound);
     }
 
+    // A silent address may only be slow, so it has another turn after the others. The only one left has no limit.
+    private static IEnumerable<(IPEndPoint Address, TimeSpan? Patience)> Attempts(
+        IEnumerable<(IPEndPoint, bool)> addresses, Queue<(IPEndPoint Address, TimeSpan Patience)> silent)
+    {
+        foreach ((IPEndPoint address, bool isLast) in addresses)
+            yield return (address, isLast && silent.Count == 0 ? null : FirstPatience);
+        while (silent.TryDequeue(out (IPEndPoint Address, TimeSpan Patience) next))
+            yield return (next.Address, silent.Count == 0 ? null : next.Patience);
+    }
+
     private static CancellationTokenRegistration CloseOn(Socket socket, CancellationToken end) => end.UnsafeRegister(
         // Not null: it is the state handed over. Apart, as closing waits for the thread that connects.
         static state => WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(((Socket)state!).Dispose)),
         socket);
 
-    private static void ConnectSoon(Socket socket, IPEndPoint endPoint, TimeProvider time)
+    private static bool TryConnect(Socket socket, IPEndPoint endPoint, TimeSpan limit, TimeProvider time)
     {
-        using CancellationTokenSource patience = time.CancelledAfter(PatiencePerAddress);
+        using CancellationTokenSource patience = time.CancelledAfter(limit);
         try
         {
             using CancellationTokenRegistration end = CloseOn(socket, patience.Token);
             socket.Connect(endPoint);
         }
-        catch (ObjectDisposedException) when (patience.IsCancellationRequested)
+        catch (Exception error)
+            when (error is ObjectDisposedException or SocketException && patience.IsCancellationRequested)
         {
-            // It is reported as a time-out.
+            return false;
         }
 
-        if (patience.IsCancellationRequested)
-            throw new SocketException((int)SocketError.TimedOut);
+        return !patience.IsCancellationRequested;
     }
 
     private static async Task<DialledServer> OpenAsync(

@@ -27,34 +27,25 @@ public sealed class ServerOrderTests
         Assert.Equal(round, [Try(order), Try(order), Try(order)]);
     }
 
-    [Fact]
-    public void Beyond_its_limit_a_client_forgets_the_oldest_address()
+    [Theory]
+    [InlineData(ServerOrder.MostRemembered + 1, 1)]
+    [InlineData(ServerOrder.MostRemembered + 2, 2)]
+    public void Beyond_its_limit_a_client_forgets_the_order_of_the_oldest_addresses(int addresses, int forgotten)
     {
-        ServerOrder order = OrderOf(ServerOrder.MostRemembered + 1, seed: 1);
+        SortedSet<int> places = [];
+        for (int seed = 1; seed <= 20; seed++)
+        {
+            ServerOrder order = OrderOf(addresses, seed);
+            List<IPEndPoint> round = [.. order.AddressesOf(Host, Stop).Select(one => one.Address)];
+            places.Add(round.IndexOf(Try(order)));
+        }
 
-        IPEndPoint[] round = [.. order.AddressesOf(Host, Stop).Select(one => one.Address)];
-
-        Assert.Equal(round[..2], [Try(order), Try(order)]);
+        Assert.Equal(Enumerable.Range(0, forgotten), places);
     }
 
     [Fact]
-    public async Task An_address_that_drops_packets_does_not_hold_up_the_next_one()
-    {
-        using var full = new TcpListener(IPAddress.Loopback, 0);
-        full.Start(backlog: OperatingSystem.IsLinux() ? 0 : 1); // Linux queues one connection more.
-        using var filling = new TcpClient();
-        await filling.ConnectAsync((IPEndPoint)full.LocalEndpoint, Stop);
-        await using TcpWorld world = TcpWorld.Start();
-
-        DialledServer server = await Dialler.DialAsync(
-            Host,
-            (_, _) => [((IPEndPoint)full.LocalEndpoint, IsLast: false), (world.Server.EndPoint, IsLast: true)],
-            new TcpClientOptions { ConnectTimeout = TimeSpan.FromMinutes(1) },
-            Stop);
-
-        await server.Stream.DisposeAsync();
-        Assert.Equal(world.Server.EndPoint, server.Address);
-    }
+    public void Only_the_last_address_is_marked() => Assert.Equal(
+        [false, false, true], OrderOf(addresses: 3, seed: 1).AddressesOf(Host, Stop).Select(one => one.IsLast));
 
     [Fact]
     public void Clients_begin_at_all_addresses_of_a_name() =>

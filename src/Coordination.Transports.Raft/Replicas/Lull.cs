@@ -11,26 +11,34 @@ namespace Coordination.Transports.Raft.Replicas;
 /// for a snapshot looks idle.
 /// </remarks>
 /// <param name="counters">The counters of the replica's ensemble.</param>
-/// <param name="changed">Called with true when a lull begins, and with false when it ends.</param>
-internal sealed class Lull(EnsembleCounters counters, Action<bool> changed)
+/// <param name="changed">Called when a lull begins, becomes long, or ends.</param>
+internal sealed class Lull(EnsembleCounters counters, Action<LullLength> changed)
 {
-    /// <summary>The time between two looks. A lull is found after one or two of them, and its end after one.</summary>
-    public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
-
     // One client that writes without a break makes more requests than this, even on a slow disk.
     private const int MostPerSecond = 20;
+    private const int LooksPerSecond = 4;
 
-    private long _requests;
-    private bool _isOn;
+    private readonly long[] _requests = new long[LooksPerSecond]; // At the earlier looks, the oldest first.
+    private LullLength _length;
 
-    /// <param name="interval">The time since the last call.</param>
+    /// <summary>The time between two looks at a replica without a cluster, which has no ticks.</summary>
+    public static TimeSpan Interval => TimeSpan.FromSeconds(1) / LooksPerSecond;
+
     /// <param name="waitsForDisk">Whether writes wait. A disk that hangs lets no request end, but is not idle.</param>
-    public void Look(TimeSpan interval, bool waitsForDisk)
+    public void Look(bool waitsForDisk)
     {
         long requests = counters.Reads - counters.Pings + counters.Commands;
-        bool isOn = !waitsForDisk && requests - _requests <= MostPerSecond * interval.TotalSeconds;
-        _requests = requests;
-        if (isOn != _isOn)
-            changed(_isOn = isOn);
+        LullLength length = waitsForDisk ? LullLength.None : LengthAt(requests);
+        _requests.AsSpan(1).CopyTo(_requests);
+        _requests[^1] = requests;
+        if (length != _length)
+            changed(_length = length);
+    }
+
+    private LullLength LengthAt(long requests)
+    {
+        if (requests - _requests[0] <= MostPerSecond)
+            return LullLength.Long;
+        return requests - _requests[^1] <= MostPerSecond / LooksPerSecond ? LullLength.Short : LullLength.None;
     }
 }

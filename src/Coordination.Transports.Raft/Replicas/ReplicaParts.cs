@@ -5,6 +5,8 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <summary>The parts of a replica, so that each can reach the others. All are set before one of them begins.</summary>
 internal sealed class ReplicaParts
 {
+    private volatile bool _isInLongLull;
+
     public required IPeers Peers { get; init; }
 
     public IReplicaObserver? Observer { get; init; }
@@ -23,11 +25,14 @@ internal sealed class ReplicaParts
 
     public ReplicaWatch Watch { get; set; } = null!;
 
-    /// <summary>Notes that a <see cref="Lull"/> begins or ends.</summary>
-    public void OnLull(bool isOn)
+    public bool IsInLongLull => _isInLongLull;
+
+    /// <summary>Notes that a <see cref="Lull"/> begins, becomes long, or ends.</summary>
+    public void OnLull(LullLength length)
     {
-        Taker.IsInLull = isOn;
-        if (isOn)
+        Taker.IsInLull = length != LullLength.None;
+        _isInLongLull = length == LullLength.Long;
+        if (_isInLongLull)
             Applier.Post(ApplierMessage.SnapshotMayBeDue.Instance);
     }
 

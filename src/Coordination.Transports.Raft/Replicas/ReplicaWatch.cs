@@ -16,9 +16,6 @@ namespace Coordination.Transports.Raft.Replicas;
 internal sealed partial class ReplicaWatch(
     byte self, RaftCore core, ReplicaParts parts, CoordinationEnsemble ensemble, ILogger logger)
 {
-    /// <summary>The time between two looks at a replica without a cluster, which has no ticks.</summary>
-    public static readonly TimeSpan IntervalAlone = TimeSpan.FromSeconds(1);
-
     // A replica that hears its leader and cannot reach it loses and finds it many times a second.
     private const int MostLosses = 3;
 

@@ -340,7 +340,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         var tick = new CoreMessage(RaftInput.Tick.Instance);
         Lull? lull = IsAlone && _options.Snapshots.ShareInLull is not null
             ? new Lull(Ensemble.Counters, parts.OnLull) : null;
-        TimeSpan interval = !IsAlone ? _options.Tick : lull is null ? ReplicaWatch.IntervalAlone : Lull.Interval;
+        TimeSpan interval = IsAlone ? Lull.Interval : _options.Tick;
         _ticks = _options.TimeProvider.CreateOwnTimer(OnTick, null, IsAlone ? interval : TimeSpan.Zero, interval);
         if (IsAlone)
             parts.Core.Post(tick);
@@ -350,7 +350,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             if (!IsAlone)
                 parts.Core.Post(tick);
             parts.Watch.Look(interval);
-            lull?.Look(interval, parts.Watch.WaitsForDisk);
+            lull?.Look(parts.Watch.WaitsForDisk);
             if (_log?.Breakage is { } breakage)
                 Fail(breakage); // Without writes, the writer would never notice it.
         }

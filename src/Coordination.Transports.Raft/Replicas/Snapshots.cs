@@ -97,7 +97,7 @@ internal sealed class Snapshots(
     private bool IsOverdueSinceStart() => Applied.Index - _entries == _restoredIndex && HasGrownBy(PatienceWhileTaking);
 
     // Not after a missed snapshot: more attempts would end a replica on a full disk sooner.
-    private bool IsDueInLull() => parts.Taker is { IsInLull: true, HasMissed: false }
+    private bool IsDueInLull() => parts.IsInLongLull && !parts.Taker.HasMissed
         && Applied.Index >= _endOfStart && _entries >= _limits.EntriesInLull;
 
     /// <summary>Takes a snapshot of the present state, unless there is no state yet or one is being written.</summary>

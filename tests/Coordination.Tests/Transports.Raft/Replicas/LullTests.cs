@@ -17,36 +17,59 @@ public sealed class LullTests
 
     private static readonly TimeSpan LongEnough = TimeSpan.FromSeconds(3);
 
-    [Fact]
-    public void A_lull_lasts_while_a_second_has_at_most_twenty_requests()
+    [Theory]
+    [InlineData(new[] { 100, 6 }, "None")]
+    [InlineData(new[] { 100, 5 }, "Short")]
+    [InlineData(new[] { 100, 0, 0, 0 }, "Short")]
+    [InlineData(new[] { 100, 6, 5, 5, 5 }, "Short")]
+    [InlineData(new[] { 100, 5, 5, 5, 5 }, "Long")]
+    [InlineData(new[] { 100, 0, 0, 0, 20 }, "Long")]
+    [InlineData(new[] { 0, 0, 0, 0, 21 }, "None")]
+    public void A_lull_has_at_most_twenty_requests_a_second(int[] requestsPerLook, string expected)
     {
         var counters = new EnsembleCounters();
-        List<(int Second, bool IsOn)> changes = [];
-        int second = 0;
-        var lull = new Lull(counters, isOn => changes.Add((second, isOn)));
+        LullLength length = LullLength.None;
+        var lull = new Lull(counters, changed => length = changed);
 
-        foreach ((int reads, int commands) in ((int, int)[])[(0, 21), (10, 10), (0, 0), (21, 0), (11, 10), (0, 0)])
+        foreach (int requests in requestsPerLook)
         {
-            second++;
-            counters.Reads += reads;
-            counters.Commands += commands;
-            lull.Look(TimeSpan.FromSeconds(1), waitsForDisk: false);
+            counters.Reads += requests / 2;
+            counters.Commands += requests - (requests / 2);
+            lull.Look(waitsForDisk: false);
         }
 
-        Assert.Equal([(2, true), (4, false), (6, true)], changes);
+        Assert.Equal(expected, length.ToString());
     }
 
     [Fact]
     public void A_disk_that_hangs_ends_a_lull()
     {
-        List<bool> changes = [];
+        List<LullLength> changes = [];
         var lull = new Lull(new EnsembleCounters(), changes.Add);
 
-        lull.Look(TimeSpan.FromSeconds(1), waitsForDisk: false);
-        lull.Look(TimeSpan.FromSeconds(1), waitsForDisk: true);
+        lull.Look(waitsForDisk: false);
+        lull.Look(waitsForDisk: false);
+        lull.Look(waitsForDisk: true);
 
-        Assert.Equal([true, false], changes);
+        Assert.Equal([LullLength.Long, LullLength.None], changes);
     }
+
+    [Fact]
+    public Task A_batch_in_every_second_brings_no_early_snapshot() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new ReplicaUnderTest(simulation) { ShareOfTree = 0.5, ShareInLull = 0.1 };
+        await using RunningReplica replica = world.Start();
+        await using CoordinationClient client = await ConnectAsync(simulation, replica);
+        long before = await FillAsync(world, client);
+
+        for (int batch = 0; batch < 5; batch++)
+        {
+            await SetAsync(client, 50);
+            await simulation.TimeProvider.DelayAsync(TimeSpan.FromMilliseconds(900));
+        }
+
+        Assert.Equal(before, NewestOf(world));
+    });
 
     [Fact]
     public Task Heartbeats_do_not_prevent_a_lull() => Simulation.RunAsync(1, async simulation =>
@@ -91,7 +114,7 @@ public sealed class LullTests
         await SetAsync(client, sets);
         await ReadAsync(simulation, client);
         Assert.Equal(before, NewestOf(world));
-        await simulation.TimeProvider.DelayAsync(TimeSpan.FromMilliseconds(600));
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromMilliseconds(1_300));
 
         Assert.Equal(isTaken, NewestOf(world) > before);
     });

@@ -1,4 +1,5 @@
 using Coordination.Raft;
+using Coordination.Transports.Raft.Internal;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
 

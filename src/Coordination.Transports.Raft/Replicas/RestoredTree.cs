@@ -1,5 +1,6 @@
 using Coordination.Raft;
 using Coordination.Raft.Members;
+using Coordination.Transports.Raft.Internal;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Tree;
 using Coordination.Tree.Snapshots;

@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Coordination.Work;
 
-namespace Coordination.Transports.Raft.Replicas;
+namespace Coordination.Transports.Raft.Internal;
 
 /// <summary>
 /// Work that another thread begins if one is free. If none has begun when the result is needed, the caller does the

@@ -1,7 +1,7 @@
 using Coordination.Tests.Transports.Raft.Storage;
-using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Internal;
 
-namespace Coordination.Tests.Transports.Raft.Replicas;
+namespace Coordination.Tests.Transports.Raft.Internal;
 
 public sealed class AheadTests
 {

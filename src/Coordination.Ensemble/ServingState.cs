@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Coordination.Ensemble.Connections;
+using Coordination.Ensemble.Internal;
 using Coordination.Ensemble.Requests;
 using Coordination.Ensemble.Security;
 using Coordination.Ensemble.Sessions;
@@ -40,6 +41,7 @@ internal sealed class ServingState
     {
         Options = options;
         Tree = tree;
+        tree.AnnounceMemoryTo(FreshPages.Ask);
         Log = log;
         Gathering = log as IGatheringLog;
         OrdersAtOnce = log.OrdersAtOnce;
@@ -213,6 +215,7 @@ internal sealed class ServingState
     public void Install(ZnodeTree tree)
     {
         Tree = tree;
+        tree.AnnounceMemoryTo(FreshPages.Ask);
         if (!PlantedBugs.IsOn(PlantedBugs.ChangesOutliveTree))
             Changes = new ChangeLog(tree.LastZxid, Options.Limits.LoggedChanges, Options.Limits.LoggedBytes);
         if (!PlantedBugs.IsOn(PlantedBugs.ForgetsSessions))

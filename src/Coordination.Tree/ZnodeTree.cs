@@ -85,6 +85,9 @@ public sealed class ZnodeTree
     /// <inheritdoc cref="Znodes.LookAhead" />
     internal LookAhead LookAhead => _state.Store.LookAhead;
 
+    /// <summary>Sets <see cref="RecordSegments.Announce"/>.</summary>
+    internal void AnnounceMemoryTo(Action<Span<byte>> announce) => _state.Store.Segments.Announce = announce;
+
     /// <summary>Finds a session. Returns false if it does not exist.</summary>
     public bool TryGetSession(SessionId id, [NotNullWhen(true)] out SessionRecord? session)
     {

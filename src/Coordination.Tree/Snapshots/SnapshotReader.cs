@@ -26,7 +26,9 @@ public sealed class SnapshotReader
 
     /// <param name="beside">Starts a part of the work, possibly on another thread, and returns a function that waits
     /// for its result. Null to do all work on one thread.</param>
-    internal SnapshotReader(Func<Func<string?>, Func<string?>>? beside) => _loader = new TreeLoader(beside);
+    /// <param name="announce">See <see cref="Znodes.RecordSegments.Announce"/>.</param>
+    internal SnapshotReader(Func<Func<string?>, Func<string?>>? beside, Action<Span<byte>>? announce = null) =>
+        _loader = new TreeLoader(beside, announce);
 
     /// <summary>The error in the snapshot; null if there is none so far.</summary>
     public SnapshotFault? Fault { get; private set; }

@@ -8,7 +8,8 @@ namespace Coordination.Tree.Snapshots;
 /// Builds a tree record by record. An incomplete record changes nothing, and must be passed again with more input.
 /// </summary>
 /// <param name="beside">See <see cref="SnapshotReader"/>.</param>
-internal sealed class TreeLoader(Func<Func<string?>, Func<string?>>? beside)
+/// <param name="announce">See <see cref="Znodes.RecordSegments.Announce"/>.</param>
+internal sealed class TreeLoader(Func<Func<string?>, Func<string?>>? beside, Action<Span<byte>>? announce)
 {
     private ZnodeLoader? _znodes;
     private Header? _header;
@@ -72,6 +73,7 @@ internal sealed class TreeLoader(Func<Func<string?>, Func<string?>>? beside)
 
         _header = new Header(zxid, timeMs, sessions, znodes);
         _state = new TreeState(settings);
+        _state.Store.Segments.Announce = announce;
         _znodes = new ZnodeLoader(_state, beside);
         _state.Sessions.Opened = opened;
     }

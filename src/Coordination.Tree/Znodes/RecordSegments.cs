@@ -30,6 +30,9 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
     public const int SmallestSegment = 4 << 10;
     public const int LargestSegment = 4 << 20;
 
+    /// <summary>The size of the memory that is announced at once. Getting its pages takes about 0.1 ms.</summary>
+    public const int AnnouncedAtOnce = 256 << 10;
+
     /// <summary>
     /// The bytes that are examined for each byte that dies. At least a quarter of them is dead, so emptying is twice as
     /// fast as dying, and a command pays in proportion to what it deletes.
@@ -54,6 +57,9 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
     /// <summary>The size of all arrays in bytes.</summary>
     public long AllocatedBytes => _closedBytes + (_open?.Bytes.Length ?? 0) + (_spare?.Length ?? 0);
 
+    /// <summary>Called with the new memory of a large tree, just before its first use. It changes no content.</summary>
+    public Action<Span<byte>>? Announce { get; set; }
+
     /// <summary>Returns the memory for a new record. Write it before the next call of <see cref="Compact"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public RecordPlace Reserve(int length)
@@ -62,7 +68,9 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
             return RecordPlace.Own(length);
 
         int aligned = Aligned(length);
-        Segment open = _open is { } known && known.UsedBytes + aligned <= known.Bytes.Length ? known : Open();
+        Segment open = _open is { } known && known.UsedBytes + aligned <= known.AnnouncedBytes
+            ? known
+            : MakeRoom(aligned);
         RecordPlace place = open.PlaceAt(open.UsedBytes);
         open.UsedBytes += aligned;
         return place;
@@ -132,6 +140,18 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
             _spare = segment.Bytes;
     }
 
+    private Segment MakeRoom(int length)
+    {
+        Segment open = _open is { } known && known.UsedBytes + length <= known.Bytes.Length ? known : Open();
+        if (open.AnnouncedBytes < open.Bytes.Length)
+        {
+            Announce?.Invoke(open.Bytes.AsSpan(open.AnnouncedBytes, AnnouncedAtOnce));
+            open.AnnouncedBytes += AnnouncedAtOnce;
+        }
+
+        return open;
+    }
+
     private Segment Open()
     {
         _closedBytes += _open?.Bytes.Length ?? 0;
@@ -141,6 +161,7 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
         long eighth = Math.Clamp((_closedBytes - _closedDeadBytes) / 8, SmallestSegment, LargestSegment);
         int length = 1 << BitOperations.Log2((ulong)eighth);
         byte[] bytes = _spare?.Length <= 2 * length ? _spare : GC.AllocateUninitializedArray<byte>(length);
+        bool isWorthAnnouncing = bytes != _spare && length >= AnnouncedAtOnce;
         _spare = null;
 
         int number = Array.IndexOf(_segments, null, startIndex: 1);
@@ -150,6 +171,9 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
             Array.Resize(ref _segments, 2 * number);
         }
 
-        return _open = _segments[number] = new Segment(number, bytes, slots.Captures);
+        return _open = _segments[number] = new Segment(number, bytes, slots.Captures)
+        {
+            AnnouncedBytes = isWorthAnnouncing ? 0 : bytes.Length,
+        };
     }
 }

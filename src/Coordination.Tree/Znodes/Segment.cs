@@ -16,6 +16,9 @@ internal sealed class Segment(int number, byte[] bytes, int captures)
     /// <summary>The end of the last record.</summary>
     public int UsedBytes { get; set; }
 
+    /// <summary>The end of the memory that was announced: see <see cref="RecordSegments.Announce"/>.</summary>
+    public int AnnouncedBytes { get; set; }
+
     /// <summary>
     /// The size of the records that have left their slots. It is too large if a failed multi has put some back. That
     /// does no harm, because it only decides when the segment is emptied.

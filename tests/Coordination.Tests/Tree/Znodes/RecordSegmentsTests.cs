@@ -50,6 +50,29 @@ public sealed class RecordSegmentsTests
         Assert.Equal((tree.Tree.Digest, tree.Tree.ContentBytes), (loaded.Digest, loaded.ContentBytes));
     });
 
+    [Fact]
+    public void The_new_memory_of_a_large_tree_is_announced_in_pieces_just_before_its_use()
+    {
+        long announced = 0;
+        _tree.Tree.AnnounceMemoryTo(memory =>
+        {
+            Assert.Equal(RecordSegments.AnnouncedAtOnce, memory.Length);
+            memory.Fill(0xff); // A record in it would be destroyed.
+            announced += memory.Length;
+        });
+        for (int i = 0; i < 5_000; i++)
+            _tree.Create(PathOf(i), data: HundredBytes);
+        Assert.Equal(0, announced);
+
+        for (int i = 5_000; i < 60_000; i++)
+            _tree.Create(PathOf(i), data: HundredBytes);
+
+        // The segments are large enough from 2 MiB on.
+        long used = _tree.Tree.ContentBytes + ((long)ZnodeHeader.Bytes * _tree.Tree.ZnodeCount);
+        Assert.InRange(announced, used - (3 << 20), used - (1 << 20));
+        Assert.All(Enumerable.Range(0, 60_000), i => Assert.Equal(HundredBytes, _tree.Data(PathOf(i))));
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(500)]

@@ -313,7 +313,7 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
     {
         try
         {
-            ComingRequests.Tell(_state, batch);
+            ComingRequests.Tell(_state.Tree, batch);
             foreach (LoggedCommand logged in batch)
             {
                 Answer<Response> answer = _state.Apply(logged.Command);

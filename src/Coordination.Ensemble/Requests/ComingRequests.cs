@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using Coordination.Ensemble.Connections;
 using Coordination.Requests;
+using Coordination.Tree;
 using Coordination.Tree.Znodes;
 
 namespace Coordination.Ensemble.Requests;
@@ -16,13 +17,13 @@ internal static class ComingRequests
     /// <summary>Whether the tree wants to look ahead. Outside of the gate it is only a hint.</summary>
     public static bool AreWanted(ServingState state) => state.Tree.LookAhead.IsWorthwhile;
 
-    /// <summary>Tells the paths of commands. Called inside the gate.</summary>
-    public static void Tell(ServingState state, ReadOnlySpan<LoggedCommand> commands)
+    /// <summary>Tells the paths of commands. For the tree of an ensemble, call it inside the gate.</summary>
+    public static void Tell(ZnodeTree tree, ReadOnlySpan<LoggedCommand> commands)
     {
-        if (commands.Length < Fewest || !AreWanted(state))
+        LookAhead ahead = tree.LookAhead;
+        if (commands.Length < Fewest || !ahead.IsWorthwhile)
             return;
 
-        LookAhead ahead = state.Tree.LookAhead;
         foreach (ref readonly LoggedCommand logged in commands)
         {
             if (logged.Command.Body is SetDataRequest set)

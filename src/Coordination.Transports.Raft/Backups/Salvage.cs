@@ -2,7 +2,6 @@ using Coordination.Raft;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Tree;
-using Coordination.Tree.Commands;
 
 namespace Coordination.Transports.Raft.Backups;
 
@@ -54,19 +53,7 @@ internal static class Salvage
         if (log.Last.Index == 0)
             throw new StorageException(StorageFault.Foreign, $"{survivor.Locate("")} has not got any data yet.");
         RestoredTree restored = RestoredTree.Load(directory, log, SnapshotCheck.Refuse, newest: null, told: null);
-        ZnodeTree tree = restored.Tree;
-        long timeMs = tree.LastTimeMs;
-        var callers = new CallerCodec();
-        List<Change> changes = [];
-        foreach (Entry entry in log.After(restored.Header.Position).Span)
-        {
-            if (entry.Kind != EntryKind.Command)
-                continue;
-            Command command = CommandEntry.Read(entry, callers, out _);
-            tree.Apply(CommandEntry.Stamp(command, entry.Index, restored.Origin, ref timeMs), changes);
-            changes.Clear();
-        }
-
-        return tree;
+        new TreeReplay(restored).Apply(log.After(restored.Header.Position).Span);
+        return restored.Tree;
     }
 }

@@ -1,3 +1,4 @@
+using Coordination.Ensemble.Internal;
 using Coordination.Raft;
 using Coordination.Raft.Members;
 using Coordination.Transports.Raft.Internal;
@@ -8,7 +9,10 @@ using Coordination.Work;
 
 namespace Coordination.Transports.Raft.Replicas;
 
-/// <summary>The tree in the newest valid snapshot, or the tree before the first entry.</summary>
+/// <summary>
+/// The tree in the newest valid snapshot, or the tree before the first entry. A <see cref="TreeReplay"/> may have
+/// applied later entries to it.
+/// </summary>
 /// <param name="Tree">The tree.</param>
 /// <param name="Header">The position of the tree in the log, and the members there.</param>
 /// <param name="Origin">The parameters with which the cluster was founded.</param>
@@ -18,6 +22,18 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
 
     /// <summary>The last index of the log at the start of the replica; 0 for a tree that was installed later.</summary>
     public long LogEnd { get; init; }
+
+    /// <summary>The index of the snapshot on the disk; 0 for none.</summary>
+    public long SnapshotIndex { get; } = Header.Position.Index;
+
+    /// <summary>The last zxid in that snapshot; -1 for none.</summary>
+    public long SnapshotZxid { get; } = Header.Position.Index == 0 ? -1 : Tree.LastZxid.Value;
+
+    /// <summary>The size of the payloads that were applied since that snapshot, in bytes.</summary>
+    public long ReplayedBytes { get; init; }
+
+    /// <summary>The members that those entries have replaced, the oldest first.</summary>
+    public IReadOnlyList<Membership> EarlierMembers { get; init; } = [];
 
     /// <param name="directory">The directory of the replica.</param>
     /// <param name="log">The recovered log.</param>
@@ -93,11 +109,7 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
             return null;
         }
 
-        var reader = new SnapshotReader(work =>
-        {
-            var ahead = new Ahead<string?>(background, work);
-            return () => ahead.Result;
-        });
+        var reader = new SnapshotReader(Beside, FreshPages.Ask);
         byte[] piece = new byte[Math.Min(PieceBytes, file.Length)];
         long offset = length;
         for (int read; reader.Fault is null && (read = file.Read(offset, piece)) > 0; offset += read)
@@ -105,5 +117,11 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
         bool isWhole = reader.TryFinish(out ZnodeTree? tree, out SnapshotFault? found);
         fault = isWhole ? null : $"at offset {length + found!.Offset}: {found.Reason}"; // Not null: it is not whole.
         return isWhole ? new RestoredTree(tree!, header, origin) : null; // Not null: it is whole.
+
+        Func<string?> Beside(Func<string?> work)
+        {
+            var ahead = new Ahead<string?>(background, work);
+            return () => ahead.Result;
+        }
     }
 }

@@ -46,9 +46,10 @@ internal sealed class Roster(ReplicaIdentity self, RaftCore core, TimeProvider t
     /// Reads the older members on the disk, because the core knows only the newest. A removed replica may have the
     /// entry of its removal. It finds there that it was a member before.
     /// </summary>
-    public void Recall(Membership older, ReadOnlySpan<Entry> entries)
+    public void Recall(ReadOnlySpan<Membership> older, ReadOnlySpan<Entry> entries)
     {
-        Recall(older);
+        foreach (Membership members in older)
+            Recall(members);
         foreach (Entry entry in entries)
         {
             if (entry.Kind == EntryKind.Members

@@ -108,7 +108,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         RunningReplica? replica = null;
         try
         {
-            NewestSnapshot? newest = NewestSnapshot.Begin(directory);
+            NewestSnapshot? newest = NewestSnapshot.Begin(directory, options.Snapshots.EntriesKept);
             if (options.RefuseDamagedSnapshot)
                 SnapshotCheck.RequireOlderWhole(directory.Snapshots);
             replica = new RunningReplica(options, directory, peers, storage.Random);
@@ -197,10 +197,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         ReplicaIdentity own = _directory.Identity;
         RecoveredLog? recovered = null;
         if (own.HasJoined)
-        {
-            _log = newest?.OpenLog(IsAlone ? 0 : _options.Snapshots.EntriesKept, out recovered)
-                ?? WriteAheadLog.Open(_directory, out recovered);
-        }
+            _log = newest?.OpenLog(IsAlone, out recovered) ?? WriteAheadLog.Open(_directory, out recovered);
 
         if (recovered is { Last.Index: > 0 })
         {
@@ -270,10 +267,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         SnapshotFiles files = _directory.Snapshots;
         IWorkScheduler disk = _directory.Options.Scheduler ?? _scheduler;
         var parts = new ReplicaParts { Peers = _peers, Observer = _options.Observer };
-        parts.Taker = new SnapshotTaker(files, OnSnapshot, time, _logger, disk, Fail)
-        {
-            LastZxid = restored.Header.Position.Index == 0 ? -1 : restored.Tree.LastZxid.Value,
-        };
+        parts.Taker = new SnapshotTaker(files, OnSnapshot, time, _logger, disk, Fail) { LastZxid = restored.SnapshotZxid };
         parts.Sender = new SnapshotSender(files, parts, time, _logger, disk, Fail);
         parts.Receiver = new SnapshotReceiver(files, parts, _logger, disk, Fail);
         Action<StorageException> warn = shortage => Log.Short(_logger, shortage.Message);
@@ -290,7 +284,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         };
         _standing.OnTermApplied(restored.Header.Position.Term);
         _roster = new Roster(_directory.Identity, core, time);
-        _roster.Recall(restored.Header.Members, recovered.Entries);
+        _roster.Recall([.. restored.EarlierMembers, restored.Header.Members], recovered.Entries);
         string address = _options.Peers.FirstOrDefault(peer => peer.Id == _options.Replica)?.Address ?? "";
         _changes = new MemberChanges(_roster, address, _ticksOfSilence, _scheduler, OnRemoved);
         if (_options.AllowReconfiguration && !IsAlone)

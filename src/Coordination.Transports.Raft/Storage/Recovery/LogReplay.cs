@@ -50,6 +50,18 @@ internal sealed class LogReplay(LogState start, int capacity)
         }
     }
 
+    /// <summary>
+    /// Removes the entries before an index. The others get copies of their payloads, so the arrays of the segments can
+    /// be used again.
+    /// </summary>
+    public void KeepFrom(long index)
+    {
+        Span<Entry> kept = Entries.AsSpan((int)Math.Clamp(index - FirstIndex, 0, _count));
+        _count = 0;
+        foreach (Entry entry in kept)
+            _entries[_count++] = new Entry(entry.Index, entry.Term, entry.Kind, entry.Payload.ToArray());
+    }
+
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddBatch(byte[] bytes, int start, int length)
     {

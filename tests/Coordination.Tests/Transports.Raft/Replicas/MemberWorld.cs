@@ -58,6 +58,9 @@ internal sealed class MemberWorld(Simulation simulation)
     /// <summary>See <see cref="RaftReplicaOptions.FixedPeers"/>. It counts from a replica's next start on.</summary>
     public bool FixedPeers { get; set; }
 
+    /// <summary>When replicas take snapshots, from their next start on; null for often.</summary>
+    public SnapshotPolicy? Snapshots { get; set; }
+
     /// <summary>Whether replicas serve reads without a majority, and clients accept that.</summary>
     public bool AllowsReadOnly { get; init; }
 
@@ -91,6 +94,7 @@ internal sealed class MemberWorld(Simulation simulation)
             options.FounderCount = FounderCount;
             options.FixedPeers = FixedPeers;
             options.BacklogBytes = BacklogBytes;
+            options.Snapshots = Snapshots ?? options.Snapshots;
             options.Applied = (_, _) => Applying?.Invoke(id);
             options.ReadOnlyWithoutQuorum = AllowsReadOnly;
         };

@@ -42,11 +42,12 @@ public sealed class NewestSnapshotTests
         ReplicaUnderTest world = await FillAsync(simulation);
         using DataDirectory directory = DataDirectory.Open(world.Disk, 1, new StorageOptions());
         IReadOnlyList<LogPosition> snapshots = directory.Snapshots.List();
+        NewestSnapshot newest = NewestSnapshot.Begin(directory, entriesKept: 10)!; // Not null: there are snapshots.
 
-        // Not null: there are snapshots.
-        using WriteAheadLog log = NewestSnapshot.Begin(directory)!.OpenLog(entriesKept: 10, out RecoveredLog recovered);
+        using WriteAheadLog log = newest.OpenLog(isAlone: false, out RecoveredLog recovered);
 
-        Assert.InRange(recovered.Start.Index, snapshots[1].Index + 1, snapshots[0].Index - 10);
+        RestoredTree tree = Assert.IsType<RestoredTree>(newest.FindFor(recovered));
+        Assert.InRange(recovered.Start.Index, snapshots[1].Index + 1, tree.Header.Position.Index - 10);
     });
 
     private static async Task<ReplicaUnderTest> FillAsync(Simulation simulation)

@@ -1,0 +1,74 @@
+using Coordination.Raft;
+using Coordination.Transports.Raft.Internal;
+
+namespace Coordination.Transports.Raft.Storage;
+
+/// <summary>
+/// Reads committed entries from the ended segments of a log. It has two segments in memory, however long the log is,
+/// and does not change the disk.
+/// </summary>
+/// <remarks>
+/// A log that ends after any batch has a state that the core has had. So at the end of each segment, the entries up to
+/// its commit index are final. Later ones wait for the next segment, which may replace them.
+/// </remarks>
+/// <param name="directory">The directory of the log.</param>
+/// <param name="segments">The headers of all segments: see <see cref="SegmentChain"/>.</param>
+internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<SegmentHeader> segments)
+{
+    /// <summary>The last index that can be read.</summary>
+    public long LastIndex => FinalIn(segments[^1].State);
+
+    /// <summary>Reads the entries after a snapshot. Returns false if the log does not continue that snapshot.</summary>
+    /// <param name="snapshot">The position of the snapshot.</param>
+    /// <param name="last">The last index to read, after the snapshot and at most <see cref="LastIndex"/>.</param>
+    /// <param name="take">Gets the entries in their order. They and their payloads are valid until it returns.</param>
+    /// <exception cref="StorageException">A segment cannot be read.</exception>
+    public bool TryRead(LogPosition snapshot, long last, Action<ReadOnlySpan<Entry>> take)
+    {
+        int at = segments.Count - 1;
+        while (at > 0 && segments[at].State.Last.Index >= snapshot.Index)
+            at--;
+        var replay = new LogReplay(segments[at].State, capacity: 0);
+        LogPosition taken = snapshot;
+        byte[]? spare = null;
+        for (Ahead<SegmentScan>? next = Begin(at, spare); next is not null && taken.Index < last;)
+        {
+            SegmentScan segment = next.Result;
+            next = Begin(++at, spare);
+            replay.Add(segment, segment.Bytes);
+            if (!segment.IsEnded || segment.LastBatch != segments[at].LastBatch || replay.State != segments[at].State)
+                return false;
+
+            long final = Math.Min(FinalIn(replay.State), last);
+            if (final > taken.Index && !TryTake(replay, ref taken, final, take))
+                return false;
+            if (taken.Index < last)
+                replay.KeepFrom(final);
+            spare = segment.Bytes;
+        }
+
+        return taken.Index == last;
+    }
+
+    // The commit index may be ahead of the last entry: see LogRecovery.ToLog.
+    private static long FinalIn(in LogState state) => Math.Min(state.HardState.Commit, state.Last.Index);
+
+    private static bool TryTake(LogReplay replay, ref LogPosition taken, long final, Action<ReadOnlySpan<Entry>> take)
+    {
+        ReadOnlySpan<Entry> entries = replay.Entries;
+        long first = taken.Index + 1 - replay.FirstIndex;
+
+        // Only a snapshot from another replica has no entry of its own in the log.
+        if (first < 0 || (first == 0 ? replay.State.NewerSnapshot : entries[(int)first - 1].Position) != taken)
+            return false;
+        entries = entries.Slice((int)first, (int)(final - taken.Index));
+        taken = entries[^1].Position;
+        take(entries);
+        return true;
+    }
+
+    // Null for the newest segment. It has no end yet, and opening the log replaces it.
+    private Ahead<SegmentScan>? Begin(int at, byte[]? spare) => at == segments.Count - 1
+        ? null
+        : new(directory.Options.Background, () => SegmentScan.Read(directory.Storage, segments[at], spare));
+}

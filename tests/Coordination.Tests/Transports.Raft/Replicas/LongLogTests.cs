@@ -1,0 +1,165 @@
+using Coordination.Raft;
+using Coordination.Testing;
+using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Storage;
+using Coordination.Work;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>A start applies most of a long log straight from the disk, and keeps only its end in memory.</summary>
+public sealed class LongLogTests
+{
+    private const int Znodes = 300;
+    private const int Kept = 10;
+
+    // The newest segment and the one before it have up to eight of these entries.
+    private const int DataBytes = 1_000;
+
+    private static readonly SnapshotPolicy Seldom = new(EntriesKept: Kept);
+
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(false, Kept)]
+    public Task Only_the_end_of_the_log_is_in_memory(bool isAlone, int keptBefore) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        using DataDirectory directory = DataDirectory.Open(world.Disk, 1, new StorageOptions());
+        NewestSnapshot newest = NewestSnapshot.Begin(directory, Kept)!; // Not null: there are snapshots.
+
+        using WriteAheadLog log = newest.OpenLog(isAlone, out RecoveredLog recovered);
+
+        RestoredTree tree = Assert.IsType<RestoredTree>(newest.FindFor(recovered));
+        long index = tree.Header.Position.Index;
+        Assert.InRange(recovered.Last.Index - index, Kept, 2 * Kept);
+        Assert.InRange(index - recovered.Start.Index, keptBefore, keptBefore + Kept);
+        Assert.Equal(directory.Snapshots.List()[0].Index, tree.SnapshotIndex);
+        Assert.InRange(tree.ReplayedBytes, (Znodes - (2 * Kept)) * DataBytes, 2 * Znodes * DataBytes);
+    });
+
+    [Fact]
+    public Task The_tree_is_the_same_as_from_a_log_in_memory() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+
+        Assert.Equal(await DigestAsync(new SnapshotPolicy()), await DigestAsync(Seldom));
+
+        async Task<UInt128> DigestAsync(SnapshotPolicy policy)
+        {
+            world.Configure = options => options.Snapshots = policy;
+            await using RunningReplica replica = world.Start();
+            await simulation.TimeProvider.DelayAsync(TimeSpan.FromMilliseconds(100));
+            Assert.Equal("standalone", replica.Ensemble.Mode);
+            return replica.Ensemble.Digest;
+        }
+    });
+
+    [Fact]
+    public Task Damage_in_the_middle_is_refused() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        string name = world.Disk.Files.Keys.Where(name => name.EndsWith(".log", StringComparison.Ordinal)).Order()
+            .ElementAt(^30);
+        world.Disk.Files[name].Bytes[SegmentHeader.Size + 20] ^= 1;
+
+        StorageException refused = Assert.Throws<StorageException>(() => world.Start());
+
+        Assert.StartsWith($"disk:{name} is damaged at offset 4096:", refused.Message);
+    });
+
+    [Theory]
+    [InlineData(Znodes / 2, 64 << 20)]
+    [InlineData(100_000, Znodes * DataBytes / 2)]
+    public Task The_applied_entries_count_towards_the_next_snapshot(long entries, long bytes) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        LogPosition before = new SnapshotFiles(world.Disk).List()[0];
+        world.Configure = options => options.Snapshots = Seldom with { Entries = entries, Bytes = bytes };
+
+        await CreateAsync(simulation, world, "/after", znodes: 1);
+
+        Assert.InRange(new SnapshotFiles(world.Disk).List()[0].Index, before.Index + Znodes, long.MaxValue);
+    });
+
+    [Fact]
+    public Task A_member_that_has_missed_those_entries_gets_a_new_snapshot() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await CreateAsync("/early", znodes: 100);
+        await world.StopAllAsync();
+        world.Snapshots = Seldom;
+        StartAll(1, 2);
+        await CreateAsync("/missed", Znodes);
+        await world.StopAllAsync();
+
+        StartAll(1, 2, 3);
+
+        await using (CoordinationClient client = await world.ConnectAsync("reader", 3))
+            Assert.Equal(Znodes, (await client.GetChildrenAsync("/missed")).Names.Count);
+        Assert.InRange(world.SnapshotsOf(3)[0].Index, 100 + Znodes, long.MaxValue);
+        await world.StopAllAsync();
+
+        void StartAll(params byte[] ids) => Array.ForEach(ids, id => world.Start(id, 1, 2, 3));
+
+        async Task CreateAsync(ZPath parent, int znodes)
+        {
+            await using CoordinationClient client = await world.ConnectAsync(parent.Value, 1, 2);
+            await FillAsync(client, parent, znodes);
+        }
+    });
+
+    [Fact]
+    public Task A_change_of_members_among_those_entries_counts() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await using (CoordinationClient early = await world.ConnectAsync("early", 1))
+            await FillAsync(early, "/early", znodes: 100);
+        await world.StopAllAsync();
+        world.Snapshots = Seldom;
+        await world.StartThreeAsync();
+        await world.RemoveAsync(3, over: 1);
+        await using (CoordinationClient late = await world.ConnectAsync("late", 1))
+            await FillAsync(late, "/late", Znodes);
+        await world.StopAllAsync();
+
+        world.Start(1, 1, 2);
+
+        Assert.Equal([1, 2], world.VotersOf(1));
+        await world.StopAllAsync();
+    });
+
+    // The directory has snapshots, and after the newest one an entry for each of many znodes.
+    private static async Task<ReplicaUnderTest> FillAsync(Simulation simulation)
+    {
+        var world = new ReplicaUnderTest(simulation);
+        await CreateAsync(simulation, world, "/early", znodes: 100);
+        world.Configure = options => options.Snapshots = Seldom;
+        await CreateAsync(simulation, world, "/late", Znodes);
+        return world;
+    }
+
+    private static async Task CreateAsync(Simulation simulation, ReplicaUnderTest world, ZPath parent, int znodes)
+    {
+        await using RunningReplica replica = world.Start();
+        await using (CoordinationClient client = await CoordinationClient.ConnectAsync(
+            new ReplicaTransport(replica.Ensemble),
+            new CoordinationClientOptions { TimeProvider = simulation.TimeProvider, Random = simulation.Random }))
+        {
+            await FillAsync(client, parent, znodes);
+        }
+
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+    }
+
+    // Each znode has other data, so one that still refers to the array of a segment would change.
+    private static async Task FillAsync(CoordinationClient client, ZPath parent, int znodes)
+    {
+        await client.CreateAsync(parent);
+        for (int i = 0; i < znodes; i++)
+            await client.CreateAsync(parent / $"z{i}", Enumerable.Repeat((byte)i, DataBytes).ToArray());
+    }
+}

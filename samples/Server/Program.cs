@@ -58,7 +58,7 @@ try
         flags.MetricsPort is { } port ? AdminServer.Start(server, port) : null;
     using CancellationTokenRegistration failed = served.Failed.Register(stopping.Fail);
     Console.WriteLine($"ready {server.EndPoint}");
-    QuickOpening.EndAndWait(stopping.Asked);
+    stopping.Asked.Wait();
 
     // Before its ports: another replica leads by then, and clients go on there.
     await served.DisposeAsync();

@@ -30,7 +30,7 @@ internal sealed class ServedEnsemble : IAsyncDisposable
     {
         if (options is RaftReplicaOptions durable)
         {
-            RaftReplica replica = QuickOpening.Run(durable.Directory, () => RaftReplica.Start(durable));
+            RaftReplica replica = RaftReplica.Start(durable);
             return new ServedEnsemble(replica, replica.Ensemble, replica.Failed);
         }
 

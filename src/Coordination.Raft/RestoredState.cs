@@ -8,8 +8,9 @@ namespace Coordination.Raft;
 /// </summary>
 /// <param name="HardState">The last one written.</param>
 /// <param name="Snapshot">
-/// The last entry in the newest snapshot; default without one. If the log ends before this entry, or has another one
-/// there, the snapshot replaces the log. The first <see cref="RaftOutput.Append"/> then says so.
+/// The last entry in the state machine: that of the newest snapshot, or a later committed one; default for none. If the
+/// log ends before this entry, or has another one there, the snapshot replaces the log. The first
+/// <see cref="RaftOutput.Append"/> then says so.
 /// </param>
 /// <param name="MembersAtSnapshot">
 /// The configuration at the snapshot. Without a snapshot: null, or the members that another replica reported to this

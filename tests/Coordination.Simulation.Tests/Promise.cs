@@ -76,6 +76,7 @@ internal sealed record Promise(string Text, string Checkers, string[] Reports, s
             [
                 PlantedBugs.SnapshotLacksAnswers, PlantedBugs.SnapshotLosesOwners, PlantedBugs.SnapshotSaysLess,
                 PlantedBugs.ChangesOutliveTree, PlantedBugs.ForgetsSessions, PlantedBugs.ForgetsTime,
+                PlantedBugs.ReplaysNothing,
             ]),
     ];
 

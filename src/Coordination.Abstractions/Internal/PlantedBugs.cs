@@ -144,6 +144,9 @@ internal static class PlantedBugs
     /// <summary>A replica that starts takes the time from what its log has behind the snapshot.</summary>
     public const string ForgetsTime = "recovery: the time of a snapshot is forgotten";
 
+    /// <summary>A replica that starts leaves out the commands that it should apply straight from the disk.</summary>
+    public const string ReplaysNothing = "recovery: the commands of ended segments are left out";
+
     /// <summary>A time to live counts from the creation, however often the znode was set since.</summary>
     public const string TimeToLiveFromCreation = "tree: a time to live counts from the creation";
 

@@ -5,7 +5,7 @@ namespace Coordination.Ensemble.Internal;
 /// <summary>
 /// Asks Linux for the pages of memory that is about to be written. Otherwise the kernel interrupts the program at the
 /// first use of each page: 256 MiB then take 210 ms on a virtual machine, not 125 ms (madvise(2), MADV_POPULATE_WRITE).
-/// It is a hint that changes no content, and kernels before 5.14 ignore it.
+/// It is a hint that changes no content, so the refusal of a kernel before 5.14 does no harm.
 /// </summary>
 internal static unsafe partial class FreshPages
 {

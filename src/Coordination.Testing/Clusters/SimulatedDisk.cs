@@ -35,6 +35,8 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
 
     public IReadOnlyDictionary<string, SimulatedFile> Files => _files;
 
+    public long FreeBytes { get => _isFull ? 0 : field; set; } = long.MaxValue;
+
     public string Locate(string name) => $"disk:{name}";
 
     public void CreateDirectory(string name)

@@ -24,7 +24,7 @@ internal sealed class ApplierActor(
     IWorkScheduler scheduler,
     Action<Exception> fail) : Actor<ApplierMessage>(scheduler, fail)
 {
-    // The greatest number of entries applied at once. A start applies the whole log, and its commands must not all be
+    // The greatest number of entries applied at once. A start may apply a long log, and its commands must not all be
     // in memory together.
     private const int MostAtOnce = 1_024;
 

@@ -12,40 +12,48 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <remarks>
 /// Under load, a million entries may follow the snapshot. In memory they would be larger than the tree. So most of the
 /// committed ones are applied here, straight from the disk. The replica then starts as if it had a snapshot of that
-/// tree, and takes a real one when it is due, or when a member needs it.
+/// tree, and takes a real one when it is due, or when a member needs it. If anything goes wrong on this way, the start
+/// goes on with the whole log in memory, and reports the fault from there.
 /// </remarks>
 internal sealed class NewestSnapshot
 {
     private readonly DataDirectory _directory;
     private readonly LogPosition _position;
     private readonly int _entriesKept;
+    private readonly bool _isAlone;
     private readonly Ahead<CommittedEntries?> _committed;
     private readonly Ahead<(RestoredTree? Tree, string? Fault)> _loaded;
+    private readonly Ahead<RestoredTree?> _replayed;
 
-    private NewestSnapshot(DataDirectory directory, LogPosition position, int entriesKept)
+    private NewestSnapshot(DataDirectory directory, LogPosition position, int entriesKept, bool isAlone)
     {
-        (_directory, _position, _entriesKept) = (directory, position, entriesKept);
-        _committed = new Ahead<CommittedEntries?>(background: null, FindCommitted);
-        _loaded = new Ahead<(RestoredTree?, string?)>(directory.Options.Background, Load);
+        (_directory, _position, _entriesKept, _isAlone) = (directory, position, entriesKept, isAlone);
+        _committed = new(background: null, FindCommitted);
+        _loaded = new(background: null, Load);
+        _replayed = new(directory.Options.Background, Replay);
     }
 
-    /// <summary>The index of the tree. The later entries go the usual way, so their changes reach watches.</summary>
-    private long TreeIndex => Math.Max(_position.Index, (_committed.Result?.LastIndex ?? 0) - _entriesKept);
+    /// <summary>
+    /// The index up to which entries are applied here. The applier gets the later ones, and so the ensemble can tell
+    /// their changes to clients that return.
+    /// </summary>
+    private long TreeIndex => _committed.TryGet(out CommittedEntries? committed) && committed is not null
+        ? Math.Max(_position.Index, committed.LastIndex - _entriesKept)
+        : _position.Index;
 
     /// <summary>Begins to load, in the background if there is a scheduler. Returns null without a snapshot.</summary>
     /// <param name="directory">The directory of the replica.</param>
     /// <param name="entriesKept">See <see cref="SnapshotPolicy.EntriesKept"/>.</param>
-    public static NewestSnapshot? Begin(DataDirectory directory, int entriesKept) =>
-        directory.Snapshots.List() is [var position, ..] ? new NewestSnapshot(directory, position, entriesKept) : null;
+    /// <param name="isAlone">Whether there are no other replicas, which may need entries before the tree.</param>
+    public static NewestSnapshot? Begin(DataDirectory directory, int entriesKept, bool isAlone) =>
+        directory.Snapshots.List() is [var position, ..] ? new(directory, position, entriesKept, isAlone) : null;
 
     /// <summary>
     /// Opens the log. Much of it may lie before the tree. Those entries are kept only if the tree cannot be used.
     /// </summary>
-    /// <param name="isAlone">Whether there are no other replicas, which may need entries before the tree.</param>
-    /// <param name="recovered">The content of the log.</param>
-    public WriteAheadLog OpenLog(bool isAlone, out RecoveredLog recovered)
+    public WriteAheadLog OpenLog(out RecoveredLog recovered)
     {
-        WriteAheadLog log = WriteAheadLog.Open(_directory, out recovered, TreeIndex - (isAlone ? 0 : _entriesKept));
+        WriteAheadLog log = WriteAheadLog.Open(_directory, out recovered, TreeIndex - (_isAlone ? 0 : _entriesKept));
         if (FindFor(recovered) is not null)
             return log;
 
@@ -57,8 +65,7 @@ internal sealed class NewestSnapshot
 
     /// <summary>Returns the tree if the snapshot is valid and a log continues the tree; else null.</summary>
     public RestoredTree? FindFor(RecoveredLog log) =>
-        _loaded.TryGet(out (RestoredTree? Tree, string?) loaded) && loaded.Tree is { } tree
-        && log.Holds(tree.Header.Position) ? tree : null;
+        _replayed.TryGet(out RestoredTree? tree) && tree is not null && log.Holds(tree.Header.Position) ? tree : null;
 
     /// <summary>
     /// Returns the fault of the snapshot at a position; null if it has none, or if it is not this snapshot. Throws if
@@ -68,42 +75,31 @@ internal sealed class NewestSnapshot
 
     private (RestoredTree?, string?) Load()
     {
-        IWorkScheduler? background = _directory.Options.Background;
-        RestoredTree? tree = null;
+        using IStorageFile? file = _directory.Snapshots.Open(_position);
         string? fault = "it is gone.";
-        using (IStorageFile? file = _directory.Snapshots.Open(_position))
-        {
-            if (file is not null)
-                tree = RestoredTree.TryLoad(file, _position, _directory.Snapshots.Cluster, out fault, background);
-        }
-
-        return (tree is null ? null : TryReplay(tree), fault);
+        IWorkScheduler? background = _directory.Options.Background;
+        RestoredTree? tree = file is null
+            ? null
+            : RestoredTree.TryLoad(file, _position, _directory.Snapshots.Cluster, out fault, background);
+        return (tree, fault);
     }
 
+    // Null if the entries must stay in memory. Without them, a member that lags needs a new snapshot, and the disk may
+    // have no room for one.
     private CommittedEntries? FindCommitted()
     {
-        try
-        {
-            return new CommittedEntries(_directory, SegmentChain.Find(_directory).Segments);
-        }
-        catch (StorageException)
-        {
-            return null; // Opening the log reports it.
-        }
+        List<SegmentHeader> segments = SegmentChain.Find(_directory).Segments;
+        using IStorageFile? file = _directory.Snapshots.Open(_position);
+        long mostBytes = (file?.Length ?? 0) + ((long)segments.Count * _directory.Options.SegmentBytes);
+        return _isAlone || _directory.Storage.FreeBytes >= mostBytes ? new(_directory, segments) : null;
     }
 
-    private RestoredTree? TryReplay(RestoredTree tree)
+    private RestoredTree? Replay()
     {
-        if (_committed.Result is not { } committed || TreeIndex == _position.Index)
+        RestoredTree? tree = _loaded.Result.Tree;
+        if (tree is null || TreeIndex == _position.Index || _committed.Result is not { } committed)
             return tree;
-        try
-        {
-            var replay = new TreeReplay(tree);
-            return committed.TryRead(_position, TreeIndex, replay.Apply) ? replay.Result : null;
-        }
-        catch (StorageException)
-        {
-            return null; // The start goes on with the whole log, and reports what is wrong with it.
-        }
+        var replay = new TreeReplay(tree);
+        return committed.TryRead(_position, TreeIndex, replay.Apply) ? replay.Result : null;
     }
 }

@@ -23,11 +23,10 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
     /// <summary>The last index of the log at the start of the replica; 0 for a tree that was installed later.</summary>
     public long LogEnd { get; init; }
 
-    /// <summary>The index of the snapshot on the disk; 0 for none.</summary>
-    public long SnapshotIndex { get; } = Header.Position.Index;
-
-    /// <summary>The last zxid in that snapshot; -1 for none.</summary>
-    public long SnapshotZxid { get; } = Header.Position.Index == 0 ? -1 : Tree.LastZxid.Value;
+    /// <summary>The tree as the snapshot has it. Without a snapshot, the index is 0 and the zxid is -1.</summary>
+    public (long Index, long Zxid, int ZnodeCount, long ContentBytes) Stored { get; } = (
+        Header.Position.Index, Header.Position.Index == 0 ? -1 : Tree.LastZxid.Value, Tree.ZnodeCount,
+        Tree.ContentBytes);
 
     /// <summary>The size of the payloads that were applied since that snapshot, in bytes.</summary>
     public long ReplayedBytes { get; init; }

@@ -108,7 +108,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         RunningReplica? replica = null;
         try
         {
-            NewestSnapshot? newest = NewestSnapshot.Begin(directory, options.Snapshots.EntriesKept);
+            NewestSnapshot? newest =
+                NewestSnapshot.Begin(directory, options.Snapshots.EntriesKept, isAlone: options.Peers.Count == 0);
             if (options.RefuseDamagedSnapshot)
                 SnapshotCheck.RequireOlderWhole(directory.Snapshots);
             replica = new RunningReplica(options, directory, peers, storage.Random);
@@ -197,7 +198,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         ReplicaIdentity own = _directory.Identity;
         RecoveredLog? recovered = null;
         if (own.HasJoined)
-            _log = newest?.OpenLog(IsAlone, out recovered) ?? WriteAheadLog.Open(_directory, out recovered);
+            _log = newest?.OpenLog(out recovered) ?? WriteAheadLog.Open(_directory, out recovered);
 
         if (recovered is { Last.Index: > 0 })
         {
@@ -267,7 +268,10 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         SnapshotFiles files = _directory.Snapshots;
         IWorkScheduler disk = _directory.Options.Scheduler ?? _scheduler;
         var parts = new ReplicaParts { Peers = _peers, Observer = _options.Observer };
-        parts.Taker = new SnapshotTaker(files, OnSnapshot, time, _logger, disk, Fail) { LastZxid = restored.SnapshotZxid };
+        parts.Taker = new SnapshotTaker(files, OnSnapshot, time, _logger, disk, Fail)
+        {
+            LastZxid = restored.Stored.Zxid,
+        };
         parts.Sender = new SnapshotSender(files, parts, time, _logger, disk, Fail);
         parts.Receiver = new SnapshotReceiver(files, parts, _logger, disk, Fail);
         Action<StorageException> warn = shortage => Log.Short(_logger, shortage.Message);

@@ -107,7 +107,7 @@ internal sealed partial class SnapshotSender(
             Sending? newest = files.List().Where(position => position.Index >= logStart)
                 .Select(position => TryOpen(term, position)).FirstOrDefault(found => found is not null);
             if (newest is null && time.GetElapsedTime(_requestedAt) >= Patience * (1 << _requests))
-                RequestSnapshot(); // The last one could not be written, and without writes no other becomes due.
+                RequestSnapshot(); // One was missed, or the start has gone past it. Without writes none becomes due.
             return newest;
         }
         catch (StorageException error) when (error.LacksHandles)

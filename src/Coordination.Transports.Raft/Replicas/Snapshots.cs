@@ -27,11 +27,11 @@ internal sealed class Snapshots(
     // With 4, writes were about 5 % faster, but a start after a kill took 4.4 s, not 2.4 s.
     private const int PatienceWhileTaking = 2;
 
-    private readonly long _restoredIndex = restored.SnapshotIndex;
+    private readonly long _restoredIndex = restored.Stored.Index;
     private readonly long _endOfStart = restored.LogEnd + 1;
     private Membership _members = restored.Header.Members;
-    private SnapshotPolicy _limits = policy.For(restored.Tree.ZnodeCount, restored.Tree.ContentBytes);
-    private long _entries = restored.Header.Position.Index - restored.SnapshotIndex;
+    private SnapshotPolicy _limits = policy.For(restored.Stored.ZnodeCount, restored.Stored.ContentBytes);
+    private long _entries = restored.Header.Position.Index - restored.Stored.Index;
     private long _bytes = restored.ReplayedBytes;
     private double _share = Draw(random);
 

@@ -45,6 +45,14 @@ internal sealed partial class StateDigests(CoordinationEnsemble ensemble, byte s
         return payload;
     }
 
+    /// <summary>Checks the format of a logged digest.</summary>
+    /// <exception cref="StorageException">A later version wrote the entry.</exception>
+    public static void RequireKnown(in Entry entry)
+    {
+        if (entry.Payload.Span is not [Version, ..] || entry.Payload.Length != Length)
+            throw new StorageException(StorageFault.TooNew, $"Entry {entry.Index} has a digest of a later version.");
+    }
+
     /// <summary>The number of these entries up to and including the one at which the next digest is due.</summary>
     public int CountToNext(ReadOnlySpan<Entry> entries) => interval == 0
         ? entries.Length
@@ -68,9 +76,8 @@ internal sealed partial class StateDigests(CoordinationEnsemble ensemble, byte s
     /// <exception cref="StorageException">This replica has diverged.</exception>
     public void Compare(in Entry entry, Membership members)
     {
+        RequireKnown(entry);
         ReadOnlySpan<byte> payload = entry.Payload.Span;
-        if (payload is not [Version, ..] || payload.Length != Length)
-            throw new StorageException(StorageFault.TooNew, $"Entry {entry.Index} has a digest of a later version.");
         byte replica = payload[1];
         long index = BinaryPrimitives.ReadInt64LittleEndian(payload[IndexAt..]);
         UInt128 digest = BinaryPrimitives.ReadUInt128LittleEndian(payload[DigestAt..]);

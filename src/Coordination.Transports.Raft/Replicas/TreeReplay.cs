@@ -1,8 +1,10 @@
 using System.Runtime.CompilerServices;
 using Coordination.Ensemble;
 using Coordination.Ensemble.Requests;
+using Coordination.Internal;
 using Coordination.Raft;
 using Coordination.Raft.Members;
+using Coordination.Transports.Raft.Storage;
 using Coordination.Tree.Commands;
 
 namespace Coordination.Transports.Raft.Replicas;
@@ -27,7 +29,7 @@ internal sealed class TreeReplay(RestoredTree restored)
         restored with { Header = _header, ReplayedBytes = _bytes, EarlierMembers = _earlierMembers };
 
     /// <summary>Applies the next entries. The tree keeps no reference to their payloads.</summary>
-    /// <exception cref="Storage.StorageException">A later version wrote an entry.</exception>
+    /// <exception cref="StorageException">A later version wrote an entry.</exception>
     public void Apply(ReadOnlySpan<Entry> entries)
     {
         for (int at = 0; at < entries.Length; at += MostAtOnce)
@@ -46,7 +48,9 @@ internal sealed class TreeReplay(RestoredTree restored)
             _bytes += entry.Payload.Length;
             if (entry.Kind == EntryKind.Members)
                 Follow(entry);
-            if (entry.Kind != EntryKind.Command)
+            else if (entry.Kind == EntryKind.Digest)
+                StateDigests.RequireKnown(entry);
+            if (entry.Kind != EntryKind.Command || PlantedBugs.IsOn(PlantedBugs.ReplaysNothing))
                 continue;
             Command command = CommandEntry.Read(entry, _callers, out _);
             _commands[count++] = new(CommandEntry.Stamp(command, entry.Index, restored.Origin, ref _timeMs), null);
@@ -67,7 +71,7 @@ internal sealed class TreeReplay(RestoredTree restored)
     private void Follow(in Entry entry)
     {
         if (!MembershipCodec.TryDecode(entry.Payload.Span, out Membership? members))
-            return;
+            throw new StorageException(StorageFault.TooNew, $"Entry {entry.Index} has members of a later version.");
         _earlierMembers.Add(_header.Members);
         _header = _header with { Members = members };
     }

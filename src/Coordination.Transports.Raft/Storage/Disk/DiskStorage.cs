@@ -19,6 +19,21 @@ internal sealed class DiskStorage(string root) : IStorage
     public static SafeFileHandle OpenHandle(string path, FileMode mode) =>
         File.OpenHandle(path, mode, FileAccess.ReadWrite, Shared);
 
+    public long FreeBytes
+    {
+        get
+        {
+            try
+            {
+                return new DriveInfo(_root).AvailableFreeSpace;
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
+            {
+                return 0; // As for a network path on Windows.
+            }
+        }
+    }
+
     public string Locate(string name) => name.Length == 0 ? _root : Path.Combine(_root, name);
 
     public void CreateDirectory(string name) => Do(name, "created", static path =>

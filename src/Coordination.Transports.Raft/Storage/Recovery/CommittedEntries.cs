@@ -25,16 +25,19 @@ internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<Se
     /// <exception cref="StorageException">A segment cannot be read.</exception>
     public bool TryRead(LogPosition snapshot, long last, Action<ReadOnlySpan<Entry>> take)
     {
-        int at = segments.Count - 1;
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(last, LastIndex);
+        int at = segments.Count - 2;
+        if (at < 0)
+            return false;
         while (at > 0 && segments[at].State.Last.Index >= snapshot.Index)
             at--;
         var replay = new LogReplay(segments[at].State, capacity: 0);
         LogPosition taken = snapshot;
         byte[]? spare = null;
-        for (Ahead<SegmentScan>? next = Begin(at, spare); next is not null && taken.Index < last;)
+        for (Ahead<SegmentScan>? next = Begin(at, spare); next is not null;)
         {
             SegmentScan segment = next.Result;
-            next = Begin(++at, spare);
+            next = FinalIn(segments[++at].State) < last ? Begin(at, spare) : null;
             replay.Add(segment, segment.Bytes);
             if (!segment.IsEnded || segment.LastBatch != segments[at].LastBatch || replay.State != segments[at].State)
                 return false;
@@ -42,7 +45,7 @@ internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<Se
             long final = Math.Min(FinalIn(replay.State), last);
             if (final > taken.Index && !TryTake(replay, ref taken, final, take))
                 return false;
-            if (taken.Index < last)
+            if (next is not null)
                 replay.KeepFrom(final);
             spare = segment.Bytes;
         }
@@ -67,8 +70,7 @@ internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<Se
         return true;
     }
 
-    // Null for the newest segment. It has no end yet, and opening the log replaces it.
-    private Ahead<SegmentScan>? Begin(int at, byte[]? spare) => at == segments.Count - 1
-        ? null
-        : new(directory.Options.Background, () => SegmentScan.Read(directory.Storage, segments[at], spare));
+    // Never the newest segment, as its header has the last index. Opening the log replaces that segment meanwhile.
+    private Ahead<SegmentScan> Begin(int at, byte[]? spare) =>
+        new(directory.Options.Background, () => SegmentScan.Read(directory.Storage, segments[at], spare));
 }

@@ -1,5 +1,6 @@
 using Coordination.Raft;
 using Coordination.Testing;
+using Coordination.Tests.Transports.Raft.Storage;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
@@ -25,16 +26,71 @@ public sealed class LongLogTests
     {
         ReplicaUnderTest world = await FillAsync(simulation);
         using DataDirectory directory = DataDirectory.Open(world.Disk, 1, new StorageOptions());
-        NewestSnapshot newest = NewestSnapshot.Begin(directory, Kept)!; // Not null: there are snapshots.
+        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, Kept, isAlone));
 
-        using WriteAheadLog log = newest.OpenLog(isAlone, out RecoveredLog recovered);
+        using WriteAheadLog log = newest.OpenLog(out RecoveredLog recovered);
 
         RestoredTree tree = Assert.IsType<RestoredTree>(newest.FindFor(recovered));
         long index = tree.Header.Position.Index;
         Assert.InRange(recovered.Last.Index - index, Kept, 2 * Kept);
         Assert.InRange(index - recovered.Start.Index, keptBefore, keptBefore + Kept);
-        Assert.Equal(directory.Snapshots.List()[0].Index, tree.SnapshotIndex);
+        Assert.Equal(directory.Snapshots.List()[0].Index, tree.Stored.Index);
         Assert.InRange(tree.ReplayedBytes, (Znodes - (2 * Kept)) * DataBytes, 2 * Znodes * DataBytes);
+    });
+
+    [Theory]
+    [InlineData(true, 0, 3 * Kept)]
+    [InlineData(false, Znodes, 2 * Znodes)]
+    public Task Without_room_for_a_snapshot_a_member_keeps_the_log_for_the_others(bool isAlone, int least, int most) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        world.Disk.FreeBytes = Znodes * DataBytes;
+        using DataDirectory directory = DataDirectory.Open(world.Disk, 1, StorageWorld.Options());
+        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, Kept, isAlone));
+
+        using WriteAheadLog log = newest.OpenLog(out RecoveredLog recovered);
+
+        Assert.InRange(recovered.Entries.Count, least, most);
+    });
+
+    [Theory]
+    [InlineData((byte)EntryKind.Command)]
+    [InlineData((byte)EntryKind.Members)]
+    [InlineData((byte)EntryKind.Digest)]
+    public Task An_entry_of_a_later_version_is_not_passed_over(byte kind) => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        using DataDirectory directory = DataDirectory.Open(world.Disk, 1, StorageWorld.Options());
+        long unknown;
+        using (WriteAheadLog log = WriteAheadLog.Open(directory, out RecoveredLog before))
+        {
+            (unknown, long term) = (log.Last.Index + 1, log.Last.Term);
+            log.Append(StorageWorld.Write(new Entry(unknown, term, (EntryKind)kind, new byte[] { 0xff })));
+            for (long index = unknown + 1; index < unknown + 500; index++)
+            {
+                Entry[] empty = [new(index, term, EntryKind.Noop, default)];
+                log.Append(new LogWrite(before.HardState with { Commit = index }, null, empty));
+            }
+        }
+
+        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, Kept, isAlone: true));
+        using WriteAheadLog opened = newest.OpenLog(out RecoveredLog recovered);
+
+        Assert.Null(newest.FindFor(recovered));
+        Assert.Contains(recovered.Entries, entry => entry.Index == unknown); // The core or the applier refuses it.
+    });
+
+    [Fact]
+    public Task A_snapshot_is_overdue_by_the_size_of_the_last_one() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        world.Configure = options => options.Snapshots = Seldom with { Entries = 1, ShareOfTree = 0.2 };
+
+        await using RunningReplica replica = world.Start();
+        await using CoordinationClient client = await ConnectAsync(simulation, replica);
+
+        Assert.True(replica.IsSnapshotHurried);
     });
 
     [Fact]
@@ -145,15 +201,15 @@ public sealed class LongLogTests
     private static async Task CreateAsync(Simulation simulation, ReplicaUnderTest world, ZPath parent, int znodes)
     {
         await using RunningReplica replica = world.Start();
-        await using (CoordinationClient client = await CoordinationClient.ConnectAsync(
-            new ReplicaTransport(replica.Ensemble),
-            new CoordinationClientOptions { TimeProvider = simulation.TimeProvider, Random = simulation.Random }))
-        {
+        await using (CoordinationClient client = await ConnectAsync(simulation, replica))
             await FillAsync(client, parent, znodes);
-        }
-
         await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
     }
+
+    private static ValueTask<CoordinationClient> ConnectAsync(Simulation simulation, RunningReplica replica) =>
+        CoordinationClient.ConnectAsync(
+            new ReplicaTransport(replica.Ensemble),
+            new CoordinationClientOptions { TimeProvider = simulation.TimeProvider, Random = simulation.Random });
 
     // Each znode has other data, so one that still refers to the array of a segment would change.
     private static async Task FillAsync(CoordinationClient client, ZPath parent, int znodes)

@@ -42,9 +42,10 @@ public sealed class NewestSnapshotTests
         ReplicaUnderTest world = await FillAsync(simulation);
         using DataDirectory directory = DataDirectory.Open(world.Disk, 1, new StorageOptions());
         IReadOnlyList<LogPosition> snapshots = directory.Snapshots.List();
-        NewestSnapshot newest = NewestSnapshot.Begin(directory, entriesKept: 10)!; // Not null: there are snapshots.
+        NewestSnapshot newest =
+            Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, entriesKept: 10, isAlone: false));
 
-        using WriteAheadLog log = newest.OpenLog(isAlone: false, out RecoveredLog recovered);
+        using WriteAheadLog log = newest.OpenLog(out RecoveredLog recovered);
 
         RestoredTree tree = Assert.IsType<RestoredTree>(newest.FindFor(recovered));
         Assert.InRange(recovered.Start.Index, snapshots[1].Index + 1, tree.Header.Position.Index - 10);

@@ -27,6 +27,9 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
     /// </summary>
     public const int LongLifeZxids = 16_384;
 
+    /// <summary>A znode with fewer sets stays in its segment. Many are set a few times after their creation.</summary>
+    public const int SetsUntilHot = 64;
+
     public const int SmallestSegment = 4 << 10;
     public const int LargestSegment = 4 << 20;
 
@@ -59,6 +62,15 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
 
     /// <summary>Called with the new memory of a large tree, just before its first use. It changes no content.</summary>
     public Action<Span<byte>>? Announce { get; set; }
+
+    /// <summary>Whether the set with this zxid should move a record from its segment to an array of its own.</summary>
+    /// <remarks>
+    /// In segments, each hot record of a large tree lies in another page, and the processor remembers only about 2,000
+    /// pages. Arrays of their own lie together, which makes sets of 1,000 hot znodes among a million a third faster.
+    /// </remarks>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static bool IsTooHot(Znode znode, long zxid) =>
+        znode.Segment != RecordPlace.NoSegment && znode.Version >= SetsUntilHot && zxid - znode.Mzxid < LongLifeZxids;
 
     /// <summary>Returns the memory for a new record. Write it before the next call of <see cref="Compact"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

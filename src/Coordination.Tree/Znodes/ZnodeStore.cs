@@ -193,14 +193,14 @@ internal sealed class ZnodeStore
     }
 
     /// <summary>
-    /// Sets data of the same length in place, if neither an image nor a journal nor an answer has the record. Otherwise
-    /// returns false. Such a set allocates nothing, and writes to memory that the processor has just read.
+    /// Sets data of the same length in place, if neither an image nor a journal nor an answer has the record, and
+    /// it need not move. Otherwise returns false. Such a set allocates nothing, and writes to memory that was just read.
     /// </summary>
     public bool TryOverwrite(int slot, Znode znode, ReadOnlySpan<byte> data, int version, long mzxid, long mtimeMs)
     {
         ref readonly ZnodeHeader header = ref znode.Fields;
         if (data.IsEmpty || data.Length != header.DataBytes || header.Mzxid <= _capturedZxid || _journal is not null
-            || znode.IsShared)
+            || znode.IsShared || RecordSegments.IsTooHot(znode, mzxid))
             return false;
 
         _digests.BeforeDataSet(slot, znode, mzxid);

@@ -43,6 +43,28 @@ public sealed class OverwriteTests
         Assert.Equal(Write(twin.Tree.Capture()), Write(_tree.Tree.Capture()));
     }
 
+    [Theory]
+    [InlineData(RecordSegments.SetsUntilHot, 0, false)]
+    [InlineData(RecordSegments.SetsUntilHot + 1, 0, true)]
+    [InlineData(2 * RecordSegments.SetsUntilHot, RecordSegments.LongLifeZxids, false)]
+    public void Only_a_znode_that_is_set_often_leaves_its_segment(int sets, int zxidsBetween, bool hasLeft)
+    {
+        _tree.Create("/a", data: "000");
+        for (int set = 1; set <= sets; set++)
+        {
+            _tree.Skip(zxidsBetween);
+            _tree.Set("/a", FormattableString.Invariant($"{set:D3}"));
+        }
+
+        Znode before = Record;
+        Assert.Equal(hasLeft, before.Segment == RecordPlace.NoSegment);
+
+        _tree.Skip(RecordSegments.LongLifeZxids);
+        Assert.Equal(sets + 1, _tree.Set("/a", "end").Version);
+        Assert.True(before.HasRecordOf(Record));
+        Assert.Equal("end", _tree.Data("/a"));
+    }
+
     [Theory, MemberData(nameof(Lengths))]
     public void An_answer_keeps_its_data_and_the_next_one_has_the_new(int length)
     {

@@ -52,6 +52,7 @@ internal struct ChildSlots
                 continue;
 
             Znode candidate = slots[(int)(uint)entry];
+            candidate.FetchAhead(); // Its data too, while the names are compared.
             if (candidate.PathHash != pathHash || !candidate.IsNamed(name))
                 continue;
 

@@ -27,6 +27,9 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
     /// <summary>The number of the last 32 searches that may miss the cache without looking ahead.</summary>
     private const int MostMisses = 16;
 
+    /// <summary>The same for a cache that a search waits for. A hit saves about three such waits.</summary>
+    private const int MostMissesOfWarm = 24;
+
     private Search[]? _searches; // Null until it is needed.
     private int _count;
 
@@ -38,6 +41,9 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
 
     /// <summary>Whether looking ahead is likely to save more than it costs. Any thread may ask.</summary>
     public bool IsWorthwhile => slots.Length >= FewestSlots && BitOperations.PopCount(_misses) > MostMisses;
+
+    /// <summary>Whether the cache so seldom has a znode that a search should not wait for it.</summary>
+    public bool IsCacheCold => BitOperations.PopCount(_misses) > MostMissesOfWarm && slots.Length >= FewestSlots;
 
     /// <summary>The number of paths so far that have led to a znode, as far as their names were followed.</summary>
     public long Arrivals { get; private set; }

@@ -51,6 +51,14 @@ internal sealed class PathCache
     public int Touch(ulong pathHash) =>
         _entries[PairOf(pathHash)].Tag + _entries[PairOf(pathHash) + 1].Znode.Segment;
 
+    /// <summary>Fetches the entries of a path, and does not wait for them.</summary>
+    public void FetchAhead(ulong pathHash)
+    {
+        ref Entry first = ref _entries[PairOf(pathHash)];
+        Prefetch.Line(ref first, linesAfter: 0);
+        Prefetch.Line(ref first, linesAfter: 1);
+    }
+
     /// <summary>
     /// Adds a znode after a search. It replaces an entry with the same tag, or else the older entry of a full pair.
     /// </summary>

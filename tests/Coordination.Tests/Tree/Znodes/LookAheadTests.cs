@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Coordination.Ensemble;
 using Coordination.Requests;
 using Coordination.Tests.Transports.Tcp.Server;
@@ -74,6 +75,34 @@ public sealed class LookAheadTests
 
         Assert.All(paths, path => tree.Stat(path));
         Assert.False(tree.Tree.LookAhead.IsWorthwhile);
+    }
+
+    [Fact]
+    public void While_the_cache_is_cold_gets_see_every_change()
+    {
+        Orderer tree = Large(out string[] paths);
+        var random = new Random(1);
+        var model = new Dictionary<string, string?>();
+        for (int step = 0; step < 20_000; step++)
+        {
+            // Phases in which few znodes are hot alternate with phases in which hardly any is.
+            bool isCold = step / 1_000 % 2 == 0;
+            string path = paths[random.Next(isCold && step % 16 != 0 ? paths.Length : 20)];
+            string? data = model.GetValueOrDefault(path, "");
+            tree.Read(new GetDataRequest(path), out GetDataResponse? answer);
+            Assert.Equal(data, answer is null ? null : Encoding.UTF8.GetString(answer.Data.Span));
+            if (step % 2_000 == 1_999)
+                Assert.False(tree.Tree.LookAhead.IsCacheCold);
+            if (random.Next(20) != 0)
+                continue;
+
+            string? next = data is not null && random.Next(8) == 0 ? null : $"{random.Next(10)}";
+            Assert.Equal(ErrorCode.Ok, next is null ? tree.Delete(path)
+                : data is null ? tree.TryCreate(path, data: next) : tree.TrySet(path, next));
+            model[path] = next;
+        }
+
+        Assert.True(Large(out _).Tree.LookAhead.IsCacheCold);
     }
 
     [Fact]

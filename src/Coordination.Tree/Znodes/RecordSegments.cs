@@ -27,8 +27,8 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
     /// </summary>
     public const int LongLifeZxids = 16_384;
 
-    /// <summary>A znode with fewer sets stays in its segment. Many are set a few times after their creation.</summary>
-    public const int SetsUntilHot = 64;
+    /// <summary>Only one in this many sets can move a record out. So two sets in a row seldom do.</summary>
+    public const int SetsPerLeaving = 64;
 
     public const int SmallestSegment = 4 << 10;
     public const int LargestSegment = 4 << 20;
@@ -63,14 +63,21 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
     /// <summary>Called with the new memory of a large tree, just before its first use. It changes no content.</summary>
     public Action<Span<byte>>? Announce { get; set; }
 
-    /// <summary>Whether the set with this zxid should move a record from its segment to an array of its own.</summary>
+    /// <summary>Whether the set with this zxid should move a record out of its segment, or back into one.</summary>
     /// <remarks>
     /// In segments, each hot record of a large tree lies in another page, and the processor remembers only about 2,000
     /// pages. Arrays of their own lie together, which makes sets of 1,000 hot znodes among a million a third faster.
+    /// A record returns when it is set seldom, or in time all records would be objects.
     /// </remarks>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static bool IsTooHot(Znode znode, long zxid) =>
-        znode.Segment != RecordPlace.NoSegment && znode.Version >= SetsUntilHot && zxid - znode.Mzxid < LongLifeZxids;
+    public static bool ShouldMove(Znode znode, long zxid)
+    {
+        ref readonly ZnodeHeader header = ref znode.Fields;
+        bool isOften = zxid - header.Mzxid < LongLifeZxids;
+        return znode.Segment == RecordPlace.NoSegment
+            ? !isOften && header.RecordBytes <= LongestRecord
+            : isOften && (header.Version + 1) % SetsPerLeaving == 0;
+    }
 
     /// <summary>Returns the memory for a new record. Write it before the next call of <see cref="Compact"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

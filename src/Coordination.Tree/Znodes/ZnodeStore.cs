@@ -196,13 +196,13 @@ internal sealed class ZnodeStore
 
     /// <summary>
     /// Sets data of the same length in place, if neither an image nor a journal nor an answer has the record, and
-    /// it need not move. Otherwise returns false. Such a set allocates nothing, and writes to memory that was just read.
+    /// it need not move. Otherwise returns false. Such a set allocates nothing, and writes to cached memory.
     /// </summary>
     public bool TryOverwrite(int slot, Znode znode, ReadOnlySpan<byte> data, int version, long mzxid, long mtimeMs)
     {
         ref readonly ZnodeHeader header = ref znode.Fields;
         if (data.IsEmpty || data.Length != header.DataBytes || header.Mzxid <= _capturedZxid || _journal is not null
-            || znode.IsShared || RecordSegments.IsTooHot(znode, mzxid))
+            || znode.IsShared || RecordSegments.ShouldMove(znode, mzxid))
             return false;
 
         _digests.BeforeDataSet(slot, znode, mzxid);

@@ -44,10 +44,10 @@ public sealed class OverwriteTests
     }
 
     [Theory]
-    [InlineData(RecordSegments.SetsUntilHot, 0, false)]
-    [InlineData(RecordSegments.SetsUntilHot + 1, 0, true)]
-    [InlineData(2 * RecordSegments.SetsUntilHot, RecordSegments.LongLifeZxids, false)]
-    public void Only_a_znode_that_is_set_often_leaves_its_segment(int sets, int zxidsBetween, bool hasLeft)
+    [InlineData(RecordSegments.SetsPerLeaving - 1, 0, false)]
+    [InlineData(RecordSegments.SetsPerLeaving, 0, true)]
+    [InlineData(2 * RecordSegments.SetsPerLeaving, RecordSegments.LongLifeZxids, false)]
+    public void A_record_is_out_of_its_segment_only_while_it_is_set_often(int sets, int zxidsBetween, bool hasLeft)
     {
         _tree.Create("/a", data: "000");
         for (int set = 1; set <= sets; set++)
@@ -61,7 +61,8 @@ public sealed class OverwriteTests
 
         _tree.Skip(RecordSegments.LongLifeZxids);
         Assert.Equal(sets + 1, _tree.Set("/a", "end").Version);
-        Assert.True(before.HasRecordOf(Record));
+        Assert.NotEqual(RecordPlace.NoSegment, Record.Segment);
+        Assert.Equal(!hasLeft, before.HasRecordOf(Record));
         Assert.Equal("end", _tree.Data("/a"));
     }
 

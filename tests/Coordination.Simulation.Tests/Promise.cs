@@ -73,11 +73,14 @@ internal sealed record Promise(string Text, string Checkers, string[] Reports, s
             "Replicas go on from their snapshots and logs with all that they had, and with nothing else.",
             "SimulatedEnsemble, StreamCompleteness, RecoveryWorld",
             ["is not what its commands make", "silent gap", "sessions stand", "has failed"],
-            [
-                PlantedBugs.SnapshotLacksAnswers, PlantedBugs.SnapshotLosesOwners, PlantedBugs.SnapshotSaysLess,
-                PlantedBugs.ChangesOutliveTree, PlantedBugs.ForgetsSessions, PlantedBugs.ForgetsTime,
-                PlantedBugs.ReplaysNothing,
-            ]),
+            OfRecovery()),
+    ];
+
+    private static string[] OfRecovery() =>
+    [
+        PlantedBugs.SnapshotLacksAnswers, PlantedBugs.SnapshotLosesOwners, PlantedBugs.SnapshotSaysLess,
+        PlantedBugs.ChangesOutliveTree, PlantedBugs.ForgetsSessions, PlantedBugs.ForgetsTime,
+        PlantedBugs.ReplaysNothing,
     ];
 
     private static IEnumerable<Promise> OfPlainConnections =>

@@ -22,8 +22,9 @@ internal sealed class NewestSnapshot
     private readonly int _entriesKept;
     private readonly bool _isAlone;
     private readonly Ahead<CommittedEntries?> _committed;
-    private readonly Ahead<(RestoredTree? Tree, string? Fault)> _loaded;
+    private readonly Ahead<string?> _loaded; // Its result is the fault of the snapshot.
     private readonly Ahead<RestoredTree?> _replayed;
+    private RestoredTree? _tree; // Only until the replay, so that one that fails leaves no tree behind.
 
     private NewestSnapshot(DataDirectory directory, LogPosition position, int entriesKept, bool isAlone)
     {
@@ -71,17 +72,16 @@ internal sealed class NewestSnapshot
     /// Returns the fault of the snapshot at a position; null if it has none, or if it is not this snapshot. Throws if
     /// loading this snapshot has thrown.
     /// </summary>
-    public string? FaultOf(LogPosition position) => position == _position ? _loaded.Result.Fault : null;
+    public string? FaultOf(LogPosition position) => position == _position ? _loaded.Result : null;
 
-    private (RestoredTree?, string?) Load()
+    private string? Load()
     {
         using IStorageFile? file = _directory.Snapshots.Open(_position);
         string? fault = "it is gone.";
         IWorkScheduler? background = _directory.Options.Background;
-        RestoredTree? tree = file is null
-            ? null
-            : RestoredTree.TryLoad(file, _position, _directory.Snapshots.Cluster, out fault, background);
-        return (tree, fault);
+        if (file is not null)
+            _tree = RestoredTree.TryLoad(file, _position, _directory.Snapshots.Cluster, out fault, background);
+        return fault;
     }
 
     // Null if the entries must stay in memory. Without them, a member that lags needs a new snapshot, and the disk may
@@ -96,7 +96,8 @@ internal sealed class NewestSnapshot
 
     private RestoredTree? Replay()
     {
-        RestoredTree? tree = _loaded.Result.Tree;
+        RestoredTree? tree = _loaded.Result is null ? _tree : null;
+        _tree = null;
         if (tree is null || TreeIndex == _position.Index || _committed.Result is not { } committed)
             return tree;
         var replay = new TreeReplay(tree);

@@ -38,7 +38,7 @@ public sealed class QueueHarnessTests(RealZooKeeper real) : IClassFixture<RealZo
             // What is left is taken by somebody whom nothing happens to.
             await using RecipeProcess last = RecipeProcess.Start(
                 server, "queue", "take", "--path", Path, "--session-ms", "2000", "--id", "last", "--show-held");
-            await WaitUntilEmptyAsync(server);
+            await RequireEmptiedAsync(server, last);
             Assert.Equal(0, await last.EndAsync());
             havoc.Report($"{Path} on {server}", Describe(havoc));
             Judge([.. havoc.Processes, last]);
@@ -61,6 +61,25 @@ public sealed class QueueHarnessTests(RealZooKeeper real) : IClassFixture<RealZo
         _ = putting.FeedAsync(Enumerable.Range(0, ItemsOfEach)
             .Select(i => string.Create(CultureInfo.InvariantCulture, $"{id}.{i}")));
         return putting;
+    }
+
+    private static async Task RequireEmptiedAsync(string server, RecipeProcess last)
+    {
+        try
+        {
+            await WaitUntilEmptyAsync(server);
+        }
+        catch (OperationCanceledException)
+        {
+            string[] left = await Havoc.WhoIsLeftAsync(server, Path);
+            bool hadEnded = last.HasExited;
+            last.Kill();
+            throw new TimeoutException(
+                $"The queue has not shrunk for {Patience}, and has {left.Length} children: "
+                + $"{string.Join("; ", left.OrderBy(child => child.Contains("item.", Ordinal)).Take(10))}. "
+                + $"The last taker {(hadEnded ? "has ended" : "runs")}, and has said: "
+                + $"{string.Join("; ", last.Lines.TakeLast(10))} {await last.ErrorsAsync()}");
+        }
     }
 
     private static async Task WaitUntilEmptyAsync(string server)

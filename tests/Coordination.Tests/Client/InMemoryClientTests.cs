@@ -44,13 +44,12 @@ public sealed class InMemoryClientTests
         CoordinationClient client = _world.Connect();
         _world.Finish(client.CreateAsync("/a", new byte[100]));
         ZPath path = "/a";
-        for (int i = 0; i < 1_000; i++)
-            InMemoryClient.Take(client.GetAsync(path));
 
-        long before = GC.GetAllocatedBytesForCurrentThread();
-        for (int i = 0; i < 1_000; i++)
-            InMemoryClient.Take(client.GetAsync(path));
-        long perRead = (GC.GetAllocatedBytesForCurrentThread() - before) / 1_000;
+        long perRead = Allocations.Of(() =>
+        {
+            for (int i = 0; i < 1_000; i++)
+                InMemoryClient.Take(client.GetAsync(path));
+        }) / 1_000;
 
         Assert.Equal(0, perRead); // The tree keeps the answer for a znode that is read often.
     }

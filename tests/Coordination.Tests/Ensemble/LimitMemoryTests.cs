@@ -29,7 +29,7 @@ public class LimitMemoryTests
         ZPath[] paths = [.. Enumerable.Range(0, Limits.Watches / OneIn).Select(i =>
             ZPath.Parse($"/services/orders/instance-{i.ToString("D10", CultureInfo.InvariantCulture)}"))];
 
-        Assert.InRange(OneIn * Allocated(() =>
+        Assert.InRange(OneIn * Allocations.Once(() =>
         {
             foreach (ZPath path in paths)
                 client.TryExecute<AddWatchRequest, EmptyResponse>(new(path, AddWatchMode.Persistent));
@@ -42,13 +42,13 @@ public class LimitMemoryTests
         var tree = new ZnodeTree();
         var changes = new List<Change>();
         int count = Limits.Sessions / OneIn;
-        long inTree = Allocated(() =>
+        long inTree = Allocations.Once(() =>
         {
             for (int i = 1; i <= count; i++)
                 tree.Apply(Open(i), changes);
         });
 
-        long served = Allocated(() => _ = new EnsembleUnderTest(tree: tree));
+        long served = Allocations.Once(() => _ = new EnsembleUnderTest(tree: tree));
 
         Assert.InRange(OneIn * (inTree + served), 100 * Mebibyte, 1_024 * Mebibyte);
 
@@ -62,7 +62,7 @@ public class LimitMemoryTests
     {
         ClientUnderTest client = new EnsembleUnderTest().Accept(); // Its session does not stand yet.
 
-        Assert.InRange(Allocated(() =>
+        Assert.InRange(Allocations.Once(() =>
         {
             for (int i = 0; i < Limits.Waiting; i++)
                 client.Send(new ExistsRequest("/"));
@@ -74,7 +74,7 @@ public class LimitMemoryTests
     {
         var outbox = new Outbox();
 
-        Assert.InRange(OneIn * Allocated(() =>
+        Assert.InRange(OneIn * Allocations.Once(() =>
         {
             for (int i = 0; i < Limits.Undelivered / OneIn; i++)
                 outbox.Add(new OutboundItem(new WatchEvent(WatchEventType.NodeDataChanged, "/", new Zxid(i))));
@@ -85,18 +85,11 @@ public class LimitMemoryTests
     public void All_changes_that_are_kept_for_clients_that_return_take_less_than_32_MiB()
     {
         var log = new ChangeLog(Zxid.None, Limits.LoggedChanges, Limits.LoggedBytes);
-        Assert.InRange(Allocated(() =>
+        Assert.InRange(Allocations.Once(() =>
         {
             for (int i = 1; i <= 2 * Limits.LoggedChanges; i++)
                 log.Add(new Change(new Zxid(i), WatchEventType.NodeCreated, "/"));
         }), Mebibyte, 32 * Mebibyte);
         Assert.Equal(Limits.LoggedChanges, log.Count);
-    }
-
-    private static long Allocated(Action action)
-    {
-        long before = GC.GetAllocatedBytesForCurrentThread();
-        action();
-        return GC.GetAllocatedBytesForCurrentThread() - before;
     }
 }

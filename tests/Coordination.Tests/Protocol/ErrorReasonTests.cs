@@ -100,11 +100,10 @@ public sealed class ErrorReasonTests
             byte[] frame = whole[..random.Next(ReplyHeader.Length, whole.Length + 1)];
             for (int n = random.Next(4); n > 0 && frame.Length > ReplyHeader.Length; n--)
                 frame[random.Next(ReplyHeader.Length, frame.Length)] = (byte)random.Next(256);
-            long before = GC.GetAllocatedBytesForCurrentThread();
+            string? reason = null;
 
-            string? reason = ErrorReason.Find(frame, ErrorCode.BadArguments);
+            long allocated = Allocations.Least(() => reason = ErrorReason.Find(frame, ErrorCode.BadArguments), 4_096);
 
-            long allocated = GC.GetAllocatedBytesForCurrentThread() - before;
             Assert.True(
                 reason is null || reason.Length <= Reason.Length,
                 $"Seed {seed}, case {i}: '{reason}' from {Convert.ToHexString(frame)}");

@@ -38,9 +38,7 @@ public sealed class HostileBytesTests
         for (int i = 0; i < cases; i++)
         {
             byte[] frame = Make(kind, random);
-            long before = GC.GetAllocatedBytesForCurrentThread();
-            refused += DecodeAll(frame, random);
-            long allocated = GC.GetAllocatedBytesForCurrentThread() - before;
+            long allocated = Allocations.Once(() => refused += DecodeAll(frame, random));
 
             Assert.True(
                 allocated <= AllocationBase + ((long)AllocationPerByte * frame.Length),

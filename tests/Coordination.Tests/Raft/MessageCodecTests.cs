@@ -105,17 +105,19 @@ public sealed class MessageCodecTests
     public void Damaged_bytes_do_no_harm()
     {
         var random = new Random(1);
-        long before = GC.GetAllocatedBytesForCurrentThread();
-        for (int i = 0; i < 20_000; i++)
+        long allocated = Allocations.Once(() =>
         {
-            byte[] bytes = Encode(Samples[i % Samples.Length]);
-            for (int flips = random.Next(1, 4); flips > 0; flips--)
-                bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
-            if (MessageCodec.TryDecode(bytes, out RaftMessage? message))
-                Assert.Equal(bytes, Encode(message));
-        }
+            for (int i = 0; i < 20_000; i++)
+            {
+                byte[] bytes = Encode(Samples[i % Samples.Length]);
+                for (int flips = random.Next(1, 4); flips > 0; flips--)
+                    bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
+                if (MessageCodec.TryDecode(bytes, out RaftMessage? message))
+                    Assert.Equal(bytes, Encode(message));
+            }
+        });
 
-        Assert.True(GC.GetAllocatedBytesForCurrentThread() - before < 20_000 * 4_000);
+        Assert.InRange(allocated, 0, 20_000 * 4_000);
     }
 
     private static byte[] Encode(RaftMessage message)

@@ -25,14 +25,17 @@ public sealed class HostileAdvertisementTests
         {
             GoldenAdvertisement golden = GoldenAdvertisement.All[random.Next(GoldenAdvertisement.All.Count)];
             byte[] message = Make(kind, golden, random);
-            long before = GC.GetAllocatedBytesForCurrentThread();
-            bool isRead = VrrpCodec.TryRead(
-                message, golden.Config.Source, golden.Destination, golden.Ttl,
-                out VrrpAdvertisement? heard, out VrrpRefusal refusal);
-            long allocated = GC.GetAllocatedBytesForCurrentThread() - before;
+            bool isRead = false;
+            VrrpAdvertisement? heard = null;
+            VrrpRefusal refusal = default;
+            long most = AllocationBase + (AllocationPerByte * message.Length);
+            long allocated = Allocations.Least(
+                () => isRead = VrrpCodec.TryRead(
+                    message, golden.Config.Source, golden.Destination, golden.Ttl, out heard, out refusal),
+                most);
 
             Assert.True(
-                allocated <= AllocationBase + (AllocationPerByte * message.Length),
+                allocated <= most,
                 $"{kind}, seed {seed}, case {i}: {allocated} bytes for {Convert.ToHexString(message)}");
             Assert.Equal(isRead, refusal == VrrpRefusal.None);
             refused += isRead ? 0 : 1;

@@ -24,13 +24,13 @@ public sealed class RefusedRearmingTests
         ScriptedConnection second = scripted.Reconnect();
         scripted.Accept();
 
-        long before = GC.GetAllocatedBytesForCurrentThread();
-        for (int i = 0; i < second.Sent.Count; i++)
+        return Allocations.Once(() =>
         {
-            if (second.Sent[i] is { Body: SetWatchesRequest } asked)
-                second.Answer(asked.Xid, 17, null, ErrorCode.BadArguments);
-        }
-
-        return GC.GetAllocatedBytesForCurrentThread() - before;
+            for (int i = 0; i < second.Sent.Count; i++)
+            {
+                if (second.Sent[i] is { Body: SetWatchesRequest } asked)
+                    second.Answer(asked.Xid, 17, null, ErrorCode.BadArguments);
+            }
+        });
     }
 }

@@ -44,13 +44,15 @@ public sealed class EntryChunksTests
         var chunks = new EntryChunks();
         for (int i = 0; i < 100 * Chunk; i++)
             chunks.Add(default);
-        long before = GC.GetAllocatedBytesForCurrentThread();
 
-        chunks.RemoveFirst(10);
-        chunks.KeepFirst(99 * Chunk);
-        chunks.Add(default);
+        long allocated = Allocations.Once(() =>
+        {
+            chunks.RemoveFirst(10);
+            chunks.KeepFirst(99 * Chunk);
+            chunks.Add(default);
+        });
 
-        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 2 * 85_000);
+        Assert.InRange(allocated, 0, 2 * 85_000);
     }
 
     // Often at the border of a chunk, or beside it.

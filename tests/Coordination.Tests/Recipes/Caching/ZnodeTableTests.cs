@@ -46,9 +46,8 @@ public sealed class ZnodeTableTests
         ZNode[] znodes = [.. Enumerable.Range(0, 10_000).Select(i => Znode($"/z{i:D5}", 1))];
         ZnodeTable table = ZnodeTable.Of(znodes);
 
-        long before = GC.GetAllocatedBytesForCurrentThread();
-        ZnodeTable next = table.With([Set("/z05000", 2)]);
-        long allocatedBytes = GC.GetAllocatedBytesForCurrentThread() - before;
+        ZnodeTable next = table;
+        long allocatedBytes = Allocations.Of(() => next = table.With([Set("/z05000", 2)]));
 
         Assert.InRange(allocatedBytes, 1, 100 * ZnodeTable.MostPerPage);
         Assert.Equal("/z05000 1 -> /z05000 2", Assert.Single(next.DifferencesFrom(table).Select(Text)));

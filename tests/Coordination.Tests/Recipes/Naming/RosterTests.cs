@@ -194,12 +194,12 @@ public sealed class RosterTests
         foreach (ServiceStrategy strategy in Enum.GetValues<ServiceStrategy>())
         {
             Roster roster = Of([.. Enumerable.Range(0, 10_000).Select(i => One($"i{i:D5}"))], strategy);
-            roster.Choose("key", default);
-            long before = GC.GetAllocatedBytesForCurrentThread();
-            for (int i = 0; i < 100; i++)
-                roster.Choose("key", default);
 
-            Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
+            Assert.Equal(0, Allocations.Of(() =>
+            {
+                for (int i = 0; i < 100; i++)
+                    roster.Choose("key", default);
+            }));
         }
     }
 

@@ -20,11 +20,11 @@ public sealed class CommandCodecTests
     {
         Identities caller = Enumerable.Range(0, 1_000).Aggregate(Somebody, (all, i) => all.With(new("sasl", $"{i}")));
         var command = new Command(default, 0, default, 0, 0, 0, caller, new DeleteRequest("/a", -1));
-        long before = GC.GetAllocatedBytesForCurrentThread();
+        Command read = default;
 
-        Command read = PutThrough(command);
+        long allocated = Allocations.Once(() => read = PutThrough(command));
 
-        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1_000_000);
+        Assert.InRange(allocated, 0, 1_000_000);
         Assert.Equal(caller.Ids, read.Caller.Ids);
     }
 
@@ -144,11 +144,7 @@ public sealed class CommandCodecTests
     {
         var create = new CreateRequest("/a", default, acl, CreateMode.Persistent);
         byte[] record = Write(new Command(new Zxid(1), 0, SessionId.None, 0, 0, 0, Identities.Anonymous, create));
-        CommandCodec.TryRead(record, out _, out _);
-
-        long before = GC.GetAllocatedBytesForCurrentThread();
-        Assert.True(CommandCodec.TryRead(record, out _, out _));
-        return GC.GetAllocatedBytesForCurrentThread() - before;
+        return Allocations.Of(() => Assert.True(CommandCodec.TryRead(record, out _, out _)));
     }
 
     private Command PutThrough(in Command command)

@@ -28,12 +28,8 @@ public sealed class SnapshotTests
     public void A_small_tree_is_written_and_read_without_large_arrays()
     {
         TreeImage image = new ZnodeTree().Capture();
-        Read(Write(image));
 
-        long before = GC.GetAllocatedBytesForCurrentThread();
-        Read(Write(image));
-
-        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 200_000);
+        Assert.InRange(Allocations.Of(() => Read(Write(image))), 0, 200_000);
     }
 
     [Fact]
@@ -273,9 +269,7 @@ public sealed class SnapshotTests
         tree.Apply(new CreateRequest("/big", new byte[Bytes], Acl.Open, CreateMode.Persistent));
         byte[] written = Write(tree.Tree.Capture());
 
-        long before = GC.GetAllocatedBytesForCurrentThread();
-        Read(written);
-        long allocated = GC.GetAllocatedBytesForCurrentThread() - before;
+        long allocated = Allocations.Once(() => Read(written));
 
         Assert.InRange(allocated, Bytes, 6L * Bytes);
     }
@@ -302,9 +296,7 @@ public sealed class SnapshotTests
         byte[] lying = [.. payload[..(firstZnode + 3)], 0, 0x80, 0x80, 0x80, 0x64, .. new byte[1000]];
         var reader = new SnapshotReader();
 
-        long before = GC.GetAllocatedBytesForCurrentThread();
-        Assert.True(reader.TryRead(Chunk(lying)));
-        long allocated = GC.GetAllocatedBytesForCurrentThread() - before;
+        long allocated = Allocations.Once(() => Assert.True(reader.TryRead(Chunk(lying))));
 
         Assert.InRange(allocated, 0, 8 * 1024 * 1024);
         Assert.False(reader.TryFinish(out _, out _));

@@ -12,6 +12,10 @@ namespace Coordination.Interop.Tests.Recipes;
 public sealed class QueueHarnessTests(RealZooKeeper real) : IClassFixture<RealZooKeeper>
 {
     private const string Path = "/harness/queue";
+
+    // The line of those that write the queue's znode. If the last one ends at once, it stays until a server reaps it.
+    private const string Writers = "_writers";
+
     private const int ItemsOfEach = 100_000; // More than anybody can put in the time.
 
     private const int LeastItems = 10;
@@ -93,7 +97,8 @@ public sealed class QueueHarnessTests(RealZooKeeper real) : IClassFixture<RealZo
             ZChildren children = await client.GetChildrenAsync(Path, cancellationToken: late.Token);
             int left = children.Names.Count(name => name.Contains("item.", Ordinal));
             // The one that still runs stands in line for more.
-            if (left == 0 && children.Names.Count <= 1)
+            if (left == 0 && children.Names.Count(name => name != Writers) <= 1
+                && await client.ExistsAsync($"{Path}/{Writers}") is not { NumChildren: > 0 })
                 break;
             if (left >= least)
                 continue;

@@ -24,10 +24,11 @@ public sealed class RaftReplica : IAsyncDisposable
 {
     private readonly RunningReplica _running;
 
-    private RaftReplica(RunningReplica running)
+    private RaftReplica(RunningReplica running, byte id)
     {
         _running = running;
         Transport = new ReplicaTransport(running.Ensemble);
+        ReplicaMetrics.Add(running.Ensemble, id);
     }
 
     /// <summary>Connects clients to this replica. Any number of clients may share it.</summary>
@@ -70,7 +71,7 @@ public sealed class RaftReplica : IAsyncDisposable
     /// </exception>
     /// <exception cref="IOException">
     /// The directory is in use, is damaged, belongs to another replica, or was restored only in part. The message names
-    /// the file and the position. No file was changed.
+    /// the file and the position. A damaged file is not changed.
     /// </exception>
     /// <exception cref="System.Net.Sockets.SocketException">
     /// This replica's address in <see cref="RaftReplicaOptions.Peers"/> is in use, or is not an address of this
@@ -95,7 +96,7 @@ public sealed class RaftReplica : IAsyncDisposable
             new TcpPeers(options, NullLogger.Instance).CheckOwnAddress();
         if (options.Peers.Count > 0)
             Rehearsal.Begin();
-        return new RaftReplica(RunningReplica.Start(options));
+        return new RaftReplica(RunningReplica.Start(options), options.Replica);
     }
 
     /// <summary>
@@ -262,5 +263,6 @@ public sealed class RaftReplica : IAsyncDisposable
     {
         await _running.HandOverAsync().ConfigureAwait(false);
         await _running.DisposeAsync().ConfigureAwait(false);
+        ReplicaMetrics.Remove(Ensemble);
     }
 }

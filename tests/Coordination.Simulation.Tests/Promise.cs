@@ -95,6 +95,11 @@ internal sealed record Promise(string Text, string Checkers, string[] Reports, s
     private static IEnumerable<Promise> OfWhatLasts =>
     [
         new(
+            "Soon after the faults, every replica serves and has every write.",
+            "ClusterLiveness",
+            ["has not recovered"],
+            [PlantedBugs.IgnoresSnapshots]),
+        new(
             "A watch has no silent gap across a reconnect: what was missed is replayed, or said to be coalesced.",
             "StreamCompleteness, OneShotReader",
             ["silent gap", "was never armed", "the watch has not fired"],

@@ -147,6 +147,9 @@ internal static class PlantedBugs
     /// <summary>A replica that starts leaves out the commands that it should apply straight from the disk.</summary>
     public const string ReplaysNothing = "recovery: the commands of ended segments are left out";
 
+    /// <summary>A replica that needs a snapshot never gets it. The other two go on.</summary>
+    public const string IgnoresSnapshots = "recovery: a snapshot of the leader is ignored";
+
     /// <summary>A time to live counts from the creation, however often the znode was set since.</summary>
     public const string TimeToLiveFromCreation = "tree: a time to live counts from the creation";
 

@@ -97,6 +97,8 @@ internal sealed class SimulatedCluster : IServers
             .Select(replica => replica.Running?.Ensemble).OfType<CoordinationEnsemble>(),
     ];
 
+    public bool IsComplete => _replicas.All(replica => replica is { Running: not null, IsGivenUp: false });
+
     public OrderedCommands Ordered { get; }
 
     public ITransport Transport => Leading;

@@ -16,6 +16,9 @@ internal interface IServers
     /// <summary>The ensembles of the living processes, the leader's first.</summary>
     IReadOnlyList<CoordinationEnsemble> Running { get; }
 
+    /// <summary>Whether all processes run, and no member is being replaced.</summary>
+    bool IsComplete { get; }
+
     /// <summary>Every command, in order.</summary>
     OrderedCommands Ordered { get; }
 

@@ -43,6 +43,8 @@ internal sealed class InMemoryServer : IServers
 
     public IReadOnlyList<CoordinationEnsemble> Running => [_ensemble];
 
+    public bool IsComplete => Running.Count > 0;
+
     public OrderedCommands Ordered { get; }
 
     public ITransport Transport { get; }

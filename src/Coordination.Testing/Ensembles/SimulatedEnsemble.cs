@@ -61,6 +61,12 @@ public sealed class SimulatedEnsemble
     internal bool IsServing =>
         _servers.Running.Count == Replicas.Count && _servers.Running.All(ensemble => ensemble.Mode is not null);
 
+    /// <inheritdoc cref="IServers.IsComplete" />
+    internal bool IsComplete => _servers.IsComplete;
+
+    /// <summary>The zxid of the last write that every living process has applied.</summary>
+    internal Zxid AppliedByAll => new(_servers.Running.Min(ensemble => ensemble.LastZxid.Value));
+
     /// <summary>The addresses for one client. Each client begins at another server.</summary>
     internal IReadOnlyList<Func<ServerEnd>> EndsFor(SimulatedProcess client)
     {

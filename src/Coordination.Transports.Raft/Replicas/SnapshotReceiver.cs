@@ -1,4 +1,5 @@
 using System.Numerics;
+using Coordination.Internal;
 using Coordination.Raft;
 using Coordination.Raft.Messages;
 using Coordination.Transports.Raft.Peers;
@@ -68,7 +69,7 @@ internal sealed partial class SnapshotReceiver(
 
     private void Take(byte peer, PeerMessage.SnapshotPart part)
     {
-        if (part.Offset == 0)
+        if (part.Offset == 0 && !PlantedBugs.IsOn(PlantedBugs.IgnoresSnapshots))
             Begin(peer, part);
         if (_file is null || _position != part.Position || _file.Length != part.Offset)
             return; // The part belongs to another attempt.

@@ -42,6 +42,7 @@ internal static class ClusterTrial
                     cluster.ConnectString, $"/round-{round}", pause, unchecked(seed + (round << 8)));
                 await havoc.RageAsync(work, Time < Round ? Time : Round); // A short rest may see no lock granted.
                 TestLog.Print($"Round {round + 1}: {await work.EndAsync()}.");
+                await cluster.WaitUntilCaughtUpAsync();
             }
 
             await end();

@@ -65,6 +65,22 @@ internal sealed class ReplicaCluster : IAsyncDisposable
         },
         "A replica does not serve.");
 
+    /// <summary>Waits until each replica has applied all writes that one of them has now.</summary>
+    public async Task WaitUntilCaughtUpAsync()
+    {
+        long? newest = null;
+        await Pace.WaitUntilAsync(
+            async () =>
+            {
+                long?[] zxids = await Task.WhenAll(Replicas.Select(replica => replica.FindZxidAsync()));
+                if (zxids.Contains(null))
+                    return false;
+                newest ??= zxids.Max();
+                return zxids.Min() >= newest;
+            },
+            "A replica does not catch up.");
+    }
+
     /// <summary>Fails if a replica has ended by itself. Call it before a kill, which would hide that.</summary>
     public void RequireAllRunning() =>
         Assert.False(Replicas.Any(replica => replica.HasExited), "A replica has ended without a reason.");

@@ -97,9 +97,17 @@ internal sealed class ReplicaProcess(int place, IReplicaNetwork network, FaultyD
     public Task ThawAsync() => SignalAsync("CONT");
 
     /// <summary>Its mode: <c>leader</c> or <c>follower</c>; null while it serves nobody.</summary>
-    public async Task<string?> FindModeAsync()
+    public Task<string?> FindModeAsync() => FindAsync("Mode: ");
+
+    /// <summary>The zxid of the last write that it has applied; null if it does not answer.</summary>
+    public async Task<long?> FindZxidAsync() =>
+        await FindAsync("Zxid: 0x") is { } digits ? Convert.ToInt64(digits, fromBase: 16) : null;
+
+    public async ValueTask DisposeAsync() => await KillAsync();
+
+    // Returns the rest of a line of srvr.
+    private async Task<string?> FindAsync(string begin)
     {
-        const string Line = "Mode: ";
         using var late = new CancellationTokenSource(AnswerTimeout, TimeProvider.System);
         try
         {
@@ -108,15 +116,13 @@ internal sealed class ReplicaProcess(int place, IReplicaNetwork network, FaultyD
             await client.GetStream().WriteAsync("srvr"u8.ToArray(), late.Token);
             using var reader = new StreamReader(client.GetStream(), Encoding.ASCII);
             string[] lines = (await reader.ReadToEndAsync(late.Token)).Split('\n');
-            return Array.Find(lines, line => line.StartsWith(Line, StringComparison.Ordinal))?[Line.Length..];
+            return Array.Find(lines, line => line.StartsWith(begin, StringComparison.Ordinal))?[begin.Length..];
         }
         catch (Exception silent) when (silent is SocketException or IOException or OperationCanceledException)
         {
             return null;
         }
     }
-
-    public async ValueTask DisposeAsync() => await KillAsync();
 
     private async Task SignalAsync(string signal)
     {

@@ -1,4 +1,5 @@
 using Coordination.Simulation.Tests.Placement;
+using Coordination.Simulation.Tests.Workloads;
 using Coordination.Testing;
 using Coordination.Work;
 
@@ -25,19 +26,20 @@ internal static class ReplicatedWorld
         ? new SimulationOptions()
         : new SimulationOptions { ClockDriftPpm = 20_000, WallClockOffset = TimeSpan.FromDays(1) };
 
-    private static Task RunAsync(
+    private static async Task RunAsync(
         Testing.Simulation simulation, KeyValuePair<string, Func<Testing.Simulation, Task>> world)
     {
         // That one says itself what goes wrong with its clients.
         Faults faults = world.Key == "losses" ? Faults.None : RecipeWorld.DrawFaults(simulation.Random);
         faults.ReplacementsPerMinute = world.Key == "losses" ? 0 : 1;
         faults.ClockJumpsPerMinute = Timed.Contains(world.Key) ? 0 : 1;
-        simulation.Cluster(faults);
-        _ = KillLeadersAsync(simulation);
-        return world.Value(simulation);
+        SimulatedEnsemble cluster = simulation.Cluster(faults);
+        _ = KillLeadersAsync(simulation, cluster);
+        await world.Value(simulation);
+        await ClusterLiveness.RequireAsync(simulation, cluster);
     }
 
-    private static async Task KillLeadersAsync(Testing.Simulation simulation)
+    private static async Task KillLeadersAsync(Testing.Simulation simulation, SimulatedEnsemble cluster)
     {
         SeededRandom random = simulation.Random.Fork("leaders");
         for (TimeSpan most = 20 * Second; ; most *= 2)
@@ -45,7 +47,6 @@ internal static class ReplicatedWorld
             await simulation.TimeProvider.DelayAsync(random.NextTime(2 * Second, most));
             if (simulation.AreFaultsStopped)
                 return;
-            SimulatedEnsemble cluster = simulation.Ensemble!; // Not null: it was started above.
             foreach (SimulatedProcess replica in random.Chance(0.2) ? cluster.Replicas : [cluster.Process])
                 replica.Crash();
         }

@@ -39,7 +39,7 @@ internal static class RecoveryWorld
         await simulation.TimeProvider.DelayAsync(12 * Second);
         simulation.Heal(watcher);
         await simulation.TimeProvider.DelayAsync(5 * Second);
-        simulation.StopFaults();
+        await ClusterLiveness.RequireAsync(simulation, cluster);
         await Task.WhenAll(writers.Select(writer => writer.Ended));
 
         await SettleAsync(simulation, cluster, living: 2);
@@ -75,7 +75,7 @@ internal static class RecoveryWorld
 
     private static async Task SettleAsync(Testing.Simulation simulation, SimulatedEnsemble cluster, int living)
     {
-        for (int second = 0; second < 60 && !(cluster.IsServing && cluster.SessionCount == living); second++)
+        for (int second = 0; second < 60 && cluster.SessionCount != living; second++)
             await simulation.TimeProvider.DelayAsync(Second);
         if (cluster.SessionCount != living)
             throw new CheckFailedException($"{cluster.SessionCount} sessions stand, and {living} clients live.");

@@ -121,6 +121,8 @@ internal static class World
         await Task.WhenAll(workers.Select(worker => worker.Ended));
         await crashes;
         simulation.StopFaults();
+        if (replicas > 0)
+            await ClusterLiveness.RequireAsync(simulation, simulation.Ensemble!); // Not null: it was started above.
         await SettleAsync(simulation, watchers);
 
         // Who takes a session over and closes it ends what it holds before its client can know. And in some worlds no

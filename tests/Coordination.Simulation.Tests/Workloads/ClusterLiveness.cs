@@ -1,0 +1,58 @@
+using Coordination.Testing;
+using Coordination.Work;
+
+namespace Coordination.Simulation.Tests.Workloads;
+
+/// <summary>
+/// Demands that a whole cluster goes on after its faults. Clients are content with a majority, so they would not notice
+/// a replica that never catches up.
+/// </summary>
+internal static class ClusterLiveness
+{
+    /// <summary>Twenty of the shortest election time-outs.</summary>
+    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(10);
+
+    /// <summary>A replacement has two pauses of up to 20 s, two changes of members, and a start.</summary>
+    private static readonly TimeSpan LongestRepair = TimeSpan.FromMinutes(2);
+
+    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>
+    /// Ends the faults. Within the bound after the last replica is back, all must serve and have a new write.
+    /// </summary>
+    public static async Task RequireAsync(Testing.Simulation simulation, SimulatedEnsemble cluster)
+    {
+        await simulation.RunUntilRecoveredAsync(
+            LongestRepair, () => cluster.IsComplete && !cluster.Replicas.Any(replica => replica.IsPaused));
+        TimeSpan end = simulation.Elapsed + Bound;
+        Zxid? written = null;
+        simulation.Spawn("latecomer", async process => written = await WriteAsync(process.Client));
+        while (!(cluster.IsServing && cluster.AppliedByAll >= written))
+        {
+            if (simulation.Elapsed >= end)
+            {
+                throw new CheckFailedException(
+                    $"{Bound} after the faults the cluster has not recovered: all serve: {cluster.IsServing}; "
+                    + $"the new write: {written}; all have applied {cluster.AppliedByAll}.");
+            }
+
+            await simulation.TimeProvider.DelayAsync(Look);
+        }
+    }
+
+    private static async Task<Zxid> WriteAsync(ICoordinationClient client)
+    {
+        while (true)
+        {
+            try
+            {
+                return (await client.CreateWithStatAsync("/late-", mode: CreateMode.PersistentSequential)).Stat.Czxid;
+            }
+            catch (Exception error) when (error is SessionExpiredException or OutcomeUnknownException
+                or RequestRejectedException { Code: ErrorCode.ThrottledOp or ErrorCode.NotReadOnly })
+            {
+                // The last faults may still have their effect.
+            }
+        }
+    }
+}

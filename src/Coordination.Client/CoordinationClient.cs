@@ -204,14 +204,7 @@ public sealed class CoordinationClient : ICoordinationClient
     public ValueTask<Stat> SetAsync(
         ZPath path, ReadOnlyMemory<byte> data, int version = -1, RequestOptions? options = null,
         CancellationToken cancellationToken = default) =>
-        _caller.WriteAsync<SetDataRequest, SetDataResponse, Stat>(
-            new SetDataRequest(Full(path), data, version),
-            path,
-            Projections.Set,
-            RequestMaker.OwnSet,
-            data.Length,
-            options,
-            cancellationToken);
+        _caller.SetAsync(new SetDataRequest(Full(path), data, version), path, options, cancellationToken);
 
     /// <inheritdoc />
     public ValueTask<ZChildren> GetChildrenAsync(

@@ -10,11 +10,12 @@ internal sealed class MemberHistory
 {
     private readonly List<(long Index, Membership Members)> _known;
 
-    public MemberHistory(long index, Membership members) => _known = [(index, members)];
+    public MemberHistory(long index, Membership members) => (_known, Current) = ([(index, members)], members);
 
-    private MemberHistory(MemberHistory other) => _known = [.. other._known];
+    private MemberHistory(MemberHistory other) => (_known, Current) = ([.. other._known], other.Current);
 
-    public Membership Current => _known[^1].Members;
+    /// <summary>The newest configuration. Monitoring reads it from other threads, so it is kept apart.</summary>
+    public Membership Current { get; private set; }
 
     /// <summary>The newest configuration that can never be truncated.</summary>
     public Membership Settled => _known[0].Members;
@@ -43,6 +44,7 @@ internal sealed class MemberHistory
     {
         RaftInvariantException.Require(index > Index, "Configurations come in the order of the log.");
         _known.Add((index, members));
+        Current = members;
     }
 
     /// <summary>Notes that entries from an index on were removed from the log.</summary>
@@ -50,6 +52,7 @@ internal sealed class MemberHistory
     {
         while (Index >= from && _known.Count > 1)
             _known.RemoveAt(_known.Count - 1);
+        Current = _known[^1].Members;
         RaftInvariantException.Require(Index < from, "A configuration that is committed cannot be truncated.");
     }
 
@@ -64,6 +67,7 @@ internal sealed class MemberHistory
     {
         _known.Clear();
         _known.Add((index, members));
+        Current = members;
     }
 
     public MemberHistory Clone() => new(this);

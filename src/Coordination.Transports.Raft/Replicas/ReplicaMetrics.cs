@@ -39,7 +39,8 @@ internal static class ReplicaMetrics
 
     public static void Remove(CoordinationEnsemble replica) => Replicas.Remove(replica);
 
-    private static bool IsServing(CoordinationEnsemble replica) => replica.Mode is not (null or "read-only");
+    private static bool IsServing(CoordinationEnsemble replica) =>
+        replica is { IsDisposed: false, Mode: not (null or "read-only") };
 
     // The names that ZooKeeper does not have begin with "raft_" in mntr.
     private static void Figure(string name, string description)

@@ -39,6 +39,17 @@ public sealed class ReplicaMetricsTests : IDisposable
     }
 
     [Fact]
+    public async Task A_replica_that_has_failed_says_that_it_does_not_serve()
+    {
+        await using RaftReplica replica = Start(id: 1, peers: []);
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport);
+
+        replica.Ensemble.Fail(new IOException("The disk has failed."));
+
+        Assert.Equal(0, Measure(id: 1)["serving"]);
+    }
+
+    [Fact]
     public async Task A_member_without_a_vote_has_no_figures_of_a_leader()
     {
         RaftPeer[] peers = LoopbackMembers.Make(2);

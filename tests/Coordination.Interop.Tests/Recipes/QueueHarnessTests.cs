@@ -36,6 +36,8 @@ public sealed class QueueHarnessTests(RealZooKeeper real) : IClassFixture<RealZo
         {
             await havoc.ConnectAsync();
             await havoc.RageAsync();
+            // How soon depends on the machine.
+            await Havoc.WaitUntilAsync(() => Events([.. havoc.Processes], "put").Count() > LeastItems);
             int[] codes = await havoc.EndAsync();
             Assert.All(codes, code => Assert.Equal(0, code));
 
@@ -43,6 +45,7 @@ public sealed class QueueHarnessTests(RealZooKeeper real) : IClassFixture<RealZo
             await using RecipeProcess last = RecipeProcess.Start(
                 server, "queue", "take", "--path", Path, "--session-ms", "2000", "--id", "last", "--show-held");
             await RequireEmptiedAsync(server, last);
+            await Havoc.WaitUntilAsync(() => last.Lines.Count > 0); // One that is not ready cannot be asked to end.
             Assert.Equal(0, await last.EndAsync());
             havoc.Report($"{Path} on {server}", Describe(havoc));
             Judge([.. havoc.Processes, last]);
@@ -122,8 +125,6 @@ public sealed class QueueHarnessTests(RealZooKeeper real) : IClassFixture<RealZo
         ILookup<string, RecipeLine> taken = Events(processes, "taken").ToLookup(line => line.Item!);
         ILookup<string, RecipeLine> done = Events(processes, "done").ToLookup(line => line.Item!);
         RecipeLine[] put = [.. Events(processes, "put")];
-        // How many depends on the machine; that there were some does not.
-        Assert.True(put.Length > LeastItems, $"Only {put.Length} were put.");
         Assert.All(put, line => Assert.True(taken.Contains(line.Item!), $"{line.Item} was put and nobody got it."));
 
         // Who is killed between the deed and the word leaves an item that nobody says is done.

@@ -61,6 +61,9 @@ public sealed class SimulatedEnsemble
     internal bool IsServing =>
         _servers.Running.Count == Replicas.Count && _servers.Running.All(ensemble => ensemble.Mode is not null);
 
+    /// <summary>Whether all processes serve clients that write.</summary>
+    internal bool TakesWrites => IsServing && _servers.Running.All(ensemble => ensemble.Mode != "read-only");
+
     /// <inheritdoc cref="IServers.IsComplete" />
     internal bool IsComplete => _servers.IsComplete;
 

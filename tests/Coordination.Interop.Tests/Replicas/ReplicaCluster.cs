@@ -72,6 +72,7 @@ internal sealed class ReplicaCluster : IAsyncDisposable
         await Pace.WaitUntilAsync(
             async () =>
             {
+                RequireAllRunning();
                 long?[] zxids = await Task.WhenAll(Replicas.Select(replica => replica.FindZxidAsync()));
                 if (zxids.Contains(null))
                     return false;

@@ -27,12 +27,12 @@ internal static class ClusterLiveness
         TimeSpan end = simulation.Elapsed + Bound;
         Zxid? written = null;
         simulation.Spawn("latecomer", async process => written = await WriteAsync(process.Client));
-        while (!(cluster.IsServing && cluster.AppliedByAll >= written))
+        while (!(cluster.TakesWrites && cluster.AppliedByAll >= written))
         {
             if (simulation.Elapsed >= end)
             {
                 throw new CheckFailedException(
-                    $"{Bound} after the faults the cluster has not recovered: all serve: {cluster.IsServing}; "
+                    $"{Bound} after the faults the cluster has not recovered: all serve: {cluster.TakesWrites}; "
                     + $"the new write: {written}; all have applied {cluster.AppliedByAll}.");
             }
 

@@ -1,21 +1,21 @@
 namespace Coordination.Tests;
 
 /// <summary>
-/// Counts the bytes that an action allocates on its thread. Now and then the runtime adds some KiB to a count, and
-/// nothing takes away. So one count bears only a limit with much more room than that.
+/// Counts the bytes that an action allocates on its thread. Sometimes the runtime counts a few KiB too many, but
+/// never too few. So a tight limit needs the least of several counts.
 /// </summary>
 internal static class Allocations
 {
     private const int Attempts = 10;
 
-    /// <summary>The least count of several, once the action has run before.</summary>
+    /// <summary>Runs the action once to warm it up, and then returns the least of several counts.</summary>
     public static long Of(Action action)
     {
         action();
         return Least(action, enough: 0);
     }
 
-    /// <summary>The least count of several. The first one that is small enough ends the counting.</summary>
+    /// <summary>Returns the least of several counts. It stops at the first count that is small enough.</summary>
     public static long Least(Action action, long enough)
     {
         long least = long.MaxValue;
@@ -24,7 +24,7 @@ internal static class Allocations
         return least;
     }
 
-    /// <summary>One count, for an action that cannot be repeated, or whose first run matters.</summary>
+    /// <summary>Counts once. Use it if the action cannot be repeated, or if its first run is the subject.</summary>
     public static long Once(Action action)
     {
         long before = GC.GetAllocatedBytesForCurrentThread();

@@ -43,7 +43,7 @@ internal sealed class InMemoryServer : IServers
 
     public IReadOnlyList<CoordinationEnsemble> Running => [_ensemble];
 
-    public bool IsComplete => Running.Count > 0;
+    public bool IsComplete => true;
 
     public OrderedCommands Ordered { get; }
 

@@ -11,7 +11,7 @@ namespace Coordination.Transports.Raft.Replicas;
 internal static class ReplicaMetrics
 {
     /// <summary>The name of the meter: that of the package.</summary>
-    public const string Name = "Coordination.Transports.Raft";
+    private const string Name = "Coordination.Transports.Raft";
 
     private static readonly Meter Meter = new(Name);
 

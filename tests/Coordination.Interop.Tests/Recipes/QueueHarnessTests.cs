@@ -125,6 +125,7 @@ public sealed class QueueHarnessTests(RealZooKeeper real) : IClassFixture<RealZo
         ILookup<string, RecipeLine> taken = Events(processes, "taken").ToLookup(line => line.Item!);
         ILookup<string, RecipeLine> done = Events(processes, "done").ToLookup(line => line.Item!);
         RecipeLine[] put = [.. Events(processes, "put")];
+        Assert.True(put.Length > LeastItems, $"Only {put.Length} were put.");
         Assert.All(put, line => Assert.True(taken.Contains(line.Item!), $"{line.Item} was put and nobody got it."));
 
         // Who is killed between the deed and the word leaves an item that nobody says is done.

@@ -6,18 +6,24 @@ namespace Coordination.Transports.Raft.Peers;
 
 /// <summary>
 /// Two replicas authenticate each other before anything else is read. The dialling replica sends its hello:
-/// <c>"COORPEER" | version u16 = 1 | tick ms u16 | from u8 | to u8 | own port u16 | incarnation 16 | cluster 16 |
-/// nonce 32</c>. The other one answers with its own hello and a proof. Then the dialling replica sends its proof. A
-/// proof is the HMAC-SHA256 of the sender's hello and then the other one, under the shared secret. Each hello has a new
-/// nonce, so no proof can be used again. Without a secret the key is empty. While the secret is being changed, a
-/// replica also accepts proofs under a second one.
+/// <c>"COORPEER" | oldest version u8 = 1 | further versions u8 = 0 | tick ms u16 | from u8 | to u8 | own port u16 |
+/// incarnation 16 | cluster 16 | nonce 32</c>. The other one answers with its own hello and a proof. Then the dialling
+/// replica sends its proof. A proof is the HMAC-SHA256 of the sender's hello and then the other one, under the shared
+/// secret. Each hello has a new nonce, so no proof can be used again. Without a secret the key is empty. While the
+/// secret is being changed, a replica also accepts proofs under a second one.
 /// </summary>
+/// <remarks>
+/// Each side names the range of protocol versions that it speaks. What follows the proofs has the newest version that
+/// both speak. Hellos and proofs are the same in all versions.
+/// </remarks>
 internal static class PeerHandshake
 {
     private const ulong Magic = 0x52454550_524f4f43; // "COORPEER"
     private const byte TlsHandshakeRecord = 22; // RFC 8446 §5.1
-    private const ushort Version = 1;
+    private const byte Version = 1;
     private const int GuidBytes = 16;
+    private const int OldestVersionAt = 8;
+    private const int FurtherVersionsAt = 9;
     private const int TickAt = 10;
     private const int FromAt = 12;
     private const int ToAt = 13;
@@ -43,6 +49,7 @@ internal static class PeerHandshake
         stream.ReceiveAll(answer);
         Span<byte> other = answer[..HelloBytes];
         Check(other);
+        RequireCommonVersion(other);
         if (other[FromAt] != to || other[ToAt] != self.Replica.ReplicaId)
             throw new IOException($"replica {other[FromAt]} answers there instead of replica {to}");
         Require(answer[HelloBytes..], secret, accepted, other, own);
@@ -64,15 +71,18 @@ internal static class PeerHandshake
         stream.ReceiveAll(other);
         Check(other);
         (byte from, byte to) = (other[FromAt], other[ToAt]);
+
+        // The answer comes before a refusal, so that the other side can log the reason too.
+        Span<byte> own = stackalloc byte[HelloBytes];
+        Write(own, self, from);
+        stream.Write([.. own, .. Prove(secret, own, other)]);
+        RequireCommonVersion(other);
         if (to != self.Replica.ReplicaId)
         {
             throw new IOException(
                 $"replica {from} looks for replica {to}, but this is replica {self.Replica.ReplicaId}");
         }
 
-        Span<byte> own = stackalloc byte[HelloBytes];
-        Write(own, self, from);
-        stream.Write([.. own, .. Prove(secret, own, other)]);
         Span<byte> proof = stackalloc byte[ProofBytes];
         stream.ReceiveAll(proof);
         Require(proof, secret, accepted, other, own);
@@ -85,7 +95,7 @@ internal static class PeerHandshake
     {
         hello.Clear();
         BinaryPrimitives.WriteUInt64LittleEndian(hello, Magic);
-        BinaryPrimitives.WriteUInt16LittleEndian(hello[8..], Version);
+        hello[OldestVersionAt] = Version;
         BinaryPrimitives.WriteUInt16LittleEndian(hello[TickAt..], self.TickMs);
         (hello[FromAt], hello[ToAt]) = (self.Replica.ReplicaId, to);
         BinaryPrimitives.WriteUInt16LittleEndian(hello[PortAt..], self.Port);
@@ -108,9 +118,14 @@ internal static class PeerHandshake
             throw new IOException("it uses TLS, but this replica does not");
         if (BinaryPrimitives.ReadUInt64LittleEndian(hello) != Magic)
             throw new IOException("it is not a replica of Coordination");
-        ushort version = BinaryPrimitives.ReadUInt16LittleEndian(hello[8..]);
-        if (version != Version)
-            throw new IOException($"it uses protocol version {version}, but this replica uses {Version}");
+    }
+
+    private static void RequireCommonVersion(ReadOnlySpan<byte> hello)
+    {
+        int oldest = hello[OldestVersionAt];
+        int newest = oldest + hello[FurtherVersionsAt];
+        if (oldest > Version || newest < Version)
+            throw new IOException($"it speaks the protocol versions {oldest} to {newest}, and this replica {Version}");
     }
 
     private static void RequireAlike(PeerHello self, PeerHello other)

@@ -94,6 +94,27 @@ public sealed class PeerHandshakeTests
         Assert.Equal("0100" + "3200", Convert.ToHexStringLower(wire.ToArray().AsSpan(8, 4)));
     }
 
+    [Theory]
+    [InlineData(1, 4, null)]
+    [InlineData(2, 3, "it speaks the protocol versions 2 to 5, and this replica 1")]
+    public void A_later_replica_is_accepted_while_it_speaks_our_version(byte oldest, byte further, string? refusal)
+    {
+        using var dialled = new MemoryStream();
+        Assert.Throws<EndOfStreamException>(() => PeerHandshake.Dial(dialled, HelloOf(1, OneCluster), to: 2, Secret));
+        byte[] hello = dialled.ToArray();
+        (hello[8], hello[9]) = (oldest, further);
+        using var wire = new MemoryStream();
+        wire.Write(hello);
+        wire.Position = 0;
+
+        IOException error =
+            Assert.ThrowsAny<IOException>(() => PeerHandshake.Accept(wire, HelloOf(2, OneCluster), Secret));
+
+        // An accepted replica is asked for its proof, which this wire lacks. A refused one gets our hello too.
+        Assert.Equal(refusal, error is EndOfStreamException ? null : error.Message);
+        Assert.Equal([1, 0], wire.ToArray().Skip(hello.Length + 8).Take(2));
+    }
+
     /// <summary>Replica 1 dials replica 2; returns what each side complains of.</summary>
     private static async Task<(string? Dialler, string? Listener)> ShakeAsync(
         byte to, byte[] own, byte[] other, Guid? otherCluster = null, (byte[]? Own, byte[]? Other) accepted = default)

@@ -38,7 +38,7 @@ public sealed class StrangerTests : IAsyncDisposable
 
     [Fact]
     public Task One_of_a_later_version_is_refused_and_named() =>
-        CheckRefusedAsync("COORPEER\u0063\0"u8, "it uses protocol version 99, but this replica ");
+        CheckRefusedAsync("COORPEER\u0063\0"u8, "it speaks the protocol versions 99 to 99, and this replica 1");
 
     [Theory]
     [InlineData(false, false)]

@@ -15,8 +15,9 @@ internal static class Help
           --accepted-peer-secret-file F      a second secret, accepted while the secret is changed    (none)
           --peer-tls-cert PEM, --peer-tls-key PEM, --peer-tls-ca PEM
                                              replicas speak TLS and prove themselves by certificates  (none)
-          --reconfig                         a super user may add and remove replicas by ZooKeeper's reconfig;
-                                             without it, the ids and addresses in --peers are binding
+          --reconfig                         a super user may add and remove replicas by ZooKeeper's reconfig
+          --auto-join                        a replica with an empty --data adds itself, or replaces a lost one;
+                                             without either flag, the ids and addresses in --peers are binding
           --backup FILE                      where all is saved to on SIGHUP, while the server runs    (none)
           --restore FILE                     fills an empty --data from a backup; on each replica the same
           --import DIR                       fills an empty --data from a ZooKeeper's dataDir, which must not run

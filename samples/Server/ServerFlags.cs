@@ -152,6 +152,8 @@ internal sealed class ServerFlags
                 return Durable is not { } replica || Is(replica.ReadOnlyWithoutQuorum = true);
             case "--reconfig": // It also has no members that could change.
                 return Durable is not { } member || Is(member.AllowReconfiguration = true);
+            case "--auto-join":
+                return Durable is not { } joining || Is(joining.AutoJoin = true);
             case "--require-auth":
                 Ensemble.RequiredAuthSchemes = Proofs;
                 return true;
@@ -257,7 +259,7 @@ internal sealed class ServerFlags
             if (_tickMs is { } heartbeat)
                 replica.Tick = TimeSpan.FromMilliseconds(heartbeat);
             tickMs = UsualTickMs;
-            replica.FixedPeers = !replica.AllowReconfiguration;
+            replica.FixedPeers = !replica.AllowReconfiguration && !replica.AutoJoin;
             if (!TrySecure(replica))
                 return "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of use only together.";
         }

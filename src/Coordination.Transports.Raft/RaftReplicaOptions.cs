@@ -60,6 +60,14 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// </summary>
     public bool AllowReconfiguration { get; set; }
 
+    /// <summary>
+    /// Whether a replica with an empty directory adds itself to the existing cluster. If a member has its number and
+    /// does not answer, this replica replaces that member. So a lost disk needs no operator. Most members must still
+    /// run, without <see cref="FixedPeers"/>. A directory with restored data never joins by itself. Default: false, the
+    /// replica waits for <see cref="RaftReplica.AddMemberAsync"/>.
+    /// </summary>
+    public bool AutoJoin { get; set; }
+
     /// <summary>Checks the options of this class. The ensemble checks those of the base class.</summary>
     internal void Validate()
     {
@@ -92,6 +100,8 @@ public sealed class RaftReplicaOptions : EnsembleOptions
             faults.AddError("With FindPeers, Peers must name this replica and no other.");
         if (FixedPeers && (AllowReconfiguration || FindPeers is not null || FindAddress is not null))
             faults.AddError("FixedPeers cannot be combined with AllowReconfiguration, FindPeers or FindAddress.");
+        if (FixedPeers && AutoJoin)
+            faults.AddError("FixedPeers cannot be combined with AutoJoin.");
         // A single founder would found another cluster whenever it starts with an empty directory.
         if (FounderCount is < 2 or > MemberChange.MostVoters)
             faults.AddError($"FounderCount is {FounderCount}; it must be from 2 to {MemberChange.MostVoters}.");

@@ -6,7 +6,8 @@ namespace Coordination.Testing;
 /// <summary>
 /// Replaces members of a cluster one after the other, as an operator does when disks fail. The old member is removed,
 /// and one with an empty disk is added under the same number. In half of the cases the old member first finds a flipped
-/// bit on its disk.
+/// bit on its disk. In half of the cases nobody asks for the changes: the new member has
+/// <see cref="Transports.Raft.RaftReplicaOptions.AutoJoin"/>.
 /// </summary>
 /// <param name="simulation">The simulation.</param>
 /// <param name="replicas">All members.</param>
@@ -48,13 +49,25 @@ internal sealed class MemberReplacements(
             await PassAsync(random.NextTime(TimeSpan.Zero, LongestPause)).ConfigureAwait(false);
         }
 
+        await (random.Chance(0.5) ? LetJoinAsync(old) : RemoveAndAddAsync(old)).ConfigureAwait(false);
+        old.IsGivenUp = false;
+        simulation.Log($"has replaced it by {old.Process}");
+    }
+
+    private async Task LetJoinAsync(SimulatedReplica old)
+    {
+        old.ReplaceDisk(autoJoin: true);
+        while (!old.Votes)
+            await PassAsync(Look).ConfigureAwait(false);
+    }
+
+    private async Task RemoveAndAddAsync(SimulatedReplica old)
+    {
         await ChangeAsync(new Member(old.Id, default, MemberRoles.Leaving, "")).ConfigureAwait(false);
         if (random.Chance(0.5)) // By then it may know that it was removed, or not.
             await PassAsync(random.NextTime(TimeSpan.Zero, LongestPause)).ConfigureAwait(false);
-        old.ReplaceDisk();
+        old.ReplaceDisk(autoJoin: false);
         await ChangeAsync(new Member(old.Id, default, MemberRoles.Joining, old.Address)).ConfigureAwait(false);
-        old.IsGivenUp = false;
-        simulation.Log($"has replaced it by {old.Process}");
     }
 
     /// <summary>

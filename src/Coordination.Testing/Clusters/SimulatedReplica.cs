@@ -24,6 +24,7 @@ internal sealed class SimulatedReplica : ITransport
     private readonly SeededRandom _random;
     private SimulatedDisk _disk;
     private int _disks;
+    private bool _autoJoin;
     private RunningReplica? _running;
     private RunningReplica? _stopping; // The last that its owner has ended.
     private TimeSpan _slowUntil;
@@ -56,6 +57,10 @@ internal sealed class SimulatedReplica : ITransport
     /// was removed.
     /// </summary>
     public bool IsGivenUp { get; set; }
+
+    /// <summary>Whether the replica runs, and knows that it votes.</summary>
+    public bool Votes => Running is { Members: { IsJoint: false } members } running
+        && members.Has(Id, running.Identity.Incarnation) && members.IsVoter(Id);
 
     /// <summary>The address for clients.</summary>
     public ServerEnd End => new(this, Process.TimeProvider, Process) { Ensemble = () => Ensemble };
@@ -113,8 +118,10 @@ internal sealed class SimulatedReplica : ITransport
     }
 
     /// <summary>Crashes the process. The next one finds an empty disk.</summary>
-    public void ReplaceDisk()
+    /// <param name="autoJoin">See <see cref="RaftReplicaOptions.AutoJoin"/>.</param>
+    public void ReplaceDisk(bool autoJoin)
     {
+        _autoJoin = autoJoin;
         Process.Crash();
         PutInDisk();
     }
@@ -224,6 +231,7 @@ internal sealed class SimulatedReplica : ITransport
         options.DrawRandom = random.NextBytes;
         options.Replica = Id;
         options.Peers = _cluster.Members;
+        options.AutoJoin = _autoJoin;
         options.Snapshots = _cluster.Snapshots;
         options.Observer = Audit;
         options.Applied = DrawWorkPerCommand(process.TimeProvider, random.Fork("applying"));

@@ -58,7 +58,9 @@ internal abstract record PeerMessage
     /// <param name="Level">As in <see cref="Ping"/>.</param>
     public sealed record Greeting(uint Seeds, ReadOnlyMemory<byte> Members, byte Level) : PeerMessage;
 
-    /// <summary>Asks the leader to add, change or remove a member.</summary>
+    /// <summary>
+    /// Asks the leader to add, change or remove a member. A replica without a cluster may ask only for itself.
+    /// </summary>
     /// <param name="Basis">
     /// The version of the members on which the request is based. If the leader has another version, it ignores the
     /// request, which may be outdated. With 0 a member announces only its own address, for any version.

@@ -197,6 +197,9 @@ internal sealed class CoreActor(
             case PeerMessage.Commands commands:
                 Take(peer, commands);
                 break;
+            case PeerMessage.Change own when own.Wanted.Id == peer && !core.Members.Has(peer, own.Wanted.Incarnation):
+                changes.Admit(core, own, isNumberInUse: peer == _self || exchanges.HasAnswered(peer));
+                break;
             case PeerMessage.Change change:
                 changes.Take(core, change);
                 break;

@@ -28,6 +28,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     private readonly Action<Exception> _fail;
     private readonly ILogger _logger;
     private readonly Dictionary<byte, Guid> _incarnations = [];
+    private readonly JoinRequests? _requests; // Null if a member must add this replica.
     private readonly ITimer _timer;
     private int _greetings;
     private bool _hasCluster;
@@ -58,6 +59,16 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
         _logger = SteadyLogger.Apart<RaftReplica>(options.LoggerFactory);
         _greeting = new PeerMessage.Greeting(ChecksumOf(_seeds, tree), default, options.FeatureLevel);
         _incarnations.Add(own.ReplicaId, own.Incarnation);
+
+        // Restored data is meant for a new cluster. Joining the old one would silently drop it.
+        if (options.AutoJoin && tree is null)
+        {
+            RaftPeer self = options.Peers.First(peer => peer.Id == own.ReplicaId);
+            MemberRoles role = self.IsObserver ? MemberRoles.Learner : MemberRoles.Joining;
+            _requests = new JoinRequests(
+                new Member(self.Id, own.Incarnation, role, self.Address), peers, GreetingsBeforeWarning, _logger);
+        }
+
         _timer = options.TimeProvider.CreateOwnTimer(
             static self => ((Founding)self!).Greet(), this, TimeSpan.Zero, Interval); // Not null: it is the state.
     }
@@ -105,6 +116,8 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
                 _peers.Send(id, _greeting);
         }
 
+        if (_members is { } cluster)
+            _requests?.Send(cluster);
         if (_seeds.Count == 1)
             Meet(_own, _greeting);
         if (++_greetings != GreetingsBeforeWarning)
@@ -170,6 +183,10 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
             if (member.HasJoined)
                 Join(member.ClusterId, members);
         }
+        else if (!members.IsJoint && _requests?.FindRefusal(members) is { } refusal)
+        {
+            _fail(refusal);
+        }
         else
         {
             Await(members, member);
@@ -185,14 +202,14 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
             _peers.Connect(members);
         }
 
-        if (!_hasCluster)
-        {
-            _hasCluster = true;
-            if (members.TryFind(_own.ReplicaId, out _))
-                Log.IsAnother(_logger, _own.ReplicaId, member.ReplicaId);
-            else
-                Log.IsNoMember(_logger, _own.ReplicaId, member.ReplicaId);
-        }
+        bool isNews = !_hasCluster;
+        _hasCluster = true;
+        if (!isNews || _requests is not null)
+            return;
+        if (members.TryFind(_own.ReplicaId, out _))
+            Log.IsAnother(_logger, _own.ReplicaId, member.ReplicaId);
+        else
+            Log.IsNoMember(_logger, _own.ReplicaId, member.ReplicaId);
     }
 
     private void Join(Guid cluster, Membership members)

@@ -27,6 +27,15 @@ internal sealed class MemberChange(Member wanted, IWorkScheduler scheduler)
 
     private bool IsLeaving => Wanted.Roles == MemberRoles.Leaving;
 
+    /// <summary>Returns the limit that these members exceed, as a sentence; null for none.</summary>
+    public static string? FindExcess(Member[] members)
+    {
+        int voters = members.Count(member => member.Roles != MemberRoles.Learner);
+        return voters > MostVoters || members.Length > Membership.MostMembers
+            ? $"A cluster has at most {MostVoters} members that vote, and {Membership.MostMembers} in all."
+            : null;
+    }
+
     /// <summary>
     /// Completes the change if it is done or impossible. Returns false if the leader must be asked for it.
     /// </summary>
@@ -60,9 +69,8 @@ internal sealed class MemberChange(Member wanted, IWorkScheduler scheduler)
             return Done.TrySetResult(true);
         if (settled.With(Wanted) is not { } next)
             return false;
-        int voters = next.Count(member => member.Roles != MemberRoles.Learner);
-        if (voters > MostVoters || next.Length > Membership.MostMembers)
-            return Fail($"A cluster has at most {MostVoters} members that vote, and {Membership.MostMembers} in all.");
+        if (FindExcess(next) is { } excess)
+            return Fail(excess);
         return !Membership.AreValid(next) && Fail("No voting member would be left.");
     }
 

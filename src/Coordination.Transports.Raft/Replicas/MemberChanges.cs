@@ -144,6 +144,23 @@ internal sealed class MemberChanges(
             core.Step(new RaftInput.ChangeMembers(0, members));
     }
 
+    /// <summary>
+    /// Takes the next step for a replica that asks to be added: see <see cref="JoinRequests"/>. A silent member with
+    /// its number is removed first. The replica then sees the new members, and asks again.
+    /// </summary>
+    /// <param name="core">The core.</param>
+    /// <param name="request">The replica's request.</param>
+    /// <param name="isNumberInUse">Whether a member with the same number has answered recently.</param>
+    public void Admit(RaftCore core, PeerMessage.Change request, bool isNumberInUse)
+    {
+        if (request.Basis == AnyVersion || request.Wanted.Roles == MemberRoles.Leaving)
+            return;
+        if (!core.Members.TryFind(request.Wanted.Id, out Member lost))
+            Take(core, request);
+        else if (!isNumberInUse && _calmTicks >= patience) // A new leader has not heard anybody yet.
+            Take(core, request with { Wanted = lost with { Roles = MemberRoles.Leaving } });
+    }
+
     private void Ask(RaftCore core, IPeers peers, PeerMessage.Change change)
     {
         if (core.Role == RaftRole.Leader)

@@ -11,6 +11,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="silent">Records which replicas were heard.</param>
 /// <param name="roster">The members of the cluster.</param>
 /// <param name="levels">The feature levels of the members.</param>
+/// <param name="isFixed">See <see cref="RaftReplicaOptions.FixedPeers"/>.</param>
 /// <param name="onRemoved">Called when this replica was removed from the cluster.</param>
 /// <param name="fail">Called when the directory of this replica belongs to another cluster than the others.</param>
 internal sealed class PeerInbox(
@@ -18,6 +19,7 @@ internal sealed class PeerInbox(
     SilentReplicas silent,
     Roster roster,
     FeatureLevels levels,
+    bool isFixed,
     Action onRemoved,
     Action<Exception> fail) : IPeerReceiver
 {
@@ -44,6 +46,10 @@ internal sealed class PeerInbox(
         {
             TakeOfStranger(from, message);
         }
+        else if (message is PeerMessage.Change change && !isFixed && IsApplication(from, change))
+        {
+            Take(from.ReplicaId, change);
+        }
     }
 
     public void OnUnreachable(byte peer)
@@ -69,6 +75,9 @@ internal sealed class PeerInbox(
             + $"{string.Join(", ", others)} at the addresses of its members. Start it with its own directory, or "
             + "correct Peers."));
     }
+
+    private static bool IsApplication(ReplicaIdentity from, PeerMessage.Change change) =>
+        !from.HasJoined && change.Wanted.Id == from.ReplicaId && change.Wanted.Incarnation == from.Incarnation;
 
     private void Take(byte peer, PeerMessage message)
     {

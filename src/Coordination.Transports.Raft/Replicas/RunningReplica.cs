@@ -80,6 +80,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     /// <summary>The members, as far as this replica knows them; null without a cluster.</summary>
     public Membership? Members => _roster?.Settled;
 
+    public ReplicaIdentity Identity => _directory.Identity;
+
     private ReplicaLog Commands { get; }
 
     private bool IsAlone => _options.Peers.Count == 0;
@@ -302,7 +304,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
 
         Commands.Core = parts.Core;
         ShowInEnsemble(parts);
-        _switch.Target = new PeerInbox(parts, _silent, _roster, levels, OnRemoved, Fail);
+        _switch.Target = new PeerInbox(parts, _silent, _roster, levels, _options.FixedPeers, OnRemoved, Fail);
         return parts;
     }
 

@@ -80,6 +80,8 @@ public sealed class ServerFlagsTests
 
         Assert.True(Assert.IsType<RaftReplicaOptions>(Parse(replica).Ensemble).FixedPeers);
         Assert.False(Assert.IsType<RaftReplicaOptions>(Parse([.. replica, "--reconfig"]).Ensemble).FixedPeers);
+        Assert.True(Parse([.. replica, "--auto-join"]).Ensemble
+            is RaftReplicaOptions { AutoJoin: true, FixedPeers: false });
     }
 
     [Fact]
@@ -282,7 +284,11 @@ public sealed class ServerFlagsTests
 
         // These have none.
         Assert.Equal(
-            ["--reconfig", "--require-auth", "--enforce-quota", "--read-only", "--allow-snapshot", "--help"], unknown);
+            [
+                "--reconfig", "--auto-join", "--require-auth", "--enforce-quota", "--read-only", "--allow-snapshot",
+                "--help",
+            ],
+            unknown);
     }
 
     [Fact]

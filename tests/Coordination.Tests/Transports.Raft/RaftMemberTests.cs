@@ -61,9 +61,31 @@ public sealed class RaftMemberTests : IDisposable
         Assert.Equal("/a", await client.CreateAsync("/a"));
     }
 
-    private RaftReplica Start(RaftPeer member, RaftPeer[] members, string? folder = null) => RaftReplica.Start(
-        new RaftReplicaOptions
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task A_replica_with_an_empty_directory_replaces_the_lost_member_by_itself(bool isOnAnotherMachine)
+    {
+        RaftReplica[] replicas = [.. Founders.Select(member => Start(member, Founders))];
+        await using (CoordinationClient before = await CoordinationClient.ConnectAsync(replicas[2].Transport))
+            await before.CreateAsync("/kept");
+        await replicas[2].DisposeAsync();
+
+        RaftPeer third = isOnAnotherMachine ? new RaftPeer(3, _members[3].Address) : Founders[2];
+        await using RaftReplica successor = Start(third, [.. Founders[..2], third], "successor", autoJoin: true);
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(successor.Transport);
+        await successor.AddMemberAsync(third); // It changes nothing, and returns when the member votes.
+
+        // Without the first member, a write needs the vote of the new one.
+        await replicas[0].DisposeAsync();
+        await client.CreateAsync("/kept/more");
+        Assert.Equal([Founders[0], Founders[1], third], successor.Members);
+        await client.DisposeAsync();
+        await replicas[1].DisposeAsync();
+    }
+
+    private RaftReplica Start(RaftPeer member, RaftPeer[] members, string? folder = null, bool autoJoin = false) =>
+        RaftReplica.Start(new RaftReplicaOptions
         {
+            AutoJoin = autoJoin,
             Directory = Path.Combine(_directory, folder ?? $"{member.Id}"),
             Replica = member.Id,
             Peers = members,

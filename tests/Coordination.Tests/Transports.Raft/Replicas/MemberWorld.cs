@@ -58,6 +58,9 @@ internal sealed class MemberWorld(Simulation simulation)
     /// <summary>See <see cref="RaftReplicaOptions.FixedPeers"/>. It counts from a replica's next start on.</summary>
     public bool FixedPeers { get; set; }
 
+    /// <summary>See <see cref="RaftReplicaOptions.AutoJoin"/>. It counts from a replica's next start on.</summary>
+    public bool AutoJoin { get; set; }
+
     /// <summary>When replicas take snapshots, from their next start on; null for often.</summary>
     public SnapshotPolicy? Snapshots { get; set; }
 
@@ -93,6 +96,7 @@ internal sealed class MemberWorld(Simulation simulation)
             options.FindPeers = Registry is { } registry ? token => registry(id, token) : null;
             options.FounderCount = FounderCount;
             options.FixedPeers = FixedPeers;
+            options.AutoJoin = AutoJoin;
             options.BacklogBytes = BacklogBytes;
             options.Snapshots = Snapshots ?? options.Snapshots;
             options.Applied = (_, _) => Applying?.Invoke(id);

@@ -33,6 +33,23 @@ public sealed class ReplicatedRecipeTests
     }
 
     [Fact]
+    public async Task Busy_clients_above_replicas_keep_every_promise()
+    {
+        long operations = 0;
+        IReadOnlyList<SimulationReport> reports = await Sweep.RunAsync(
+            "Busy clients above replicas", 30, RunAsync, World.Options, FreshSeeds.OfCommit, quickSeeds: 2);
+
+        TestLog.Print($"{operations} operations, {FaultTally.Of(reports)}.");
+        Assert.InRange(operations / reports.Count, BusyClients.Operations / 2, 2 * BusyClients.Operations);
+
+        async Task RunAsync(Testing.Simulation simulation)
+        {
+            await World.RunAboveBusyClusterAsync(simulation);
+            Interlocked.Add(ref operations, simulation.History.Operations.Count);
+        }
+    }
+
+    [Fact]
     public Task Clients_above_replicas_that_apply_slowly_keep_every_promise()
     {
         TestScale.SkipIfQuick();

@@ -4,7 +4,7 @@ using Coordination.Work;
 namespace Coordination.Simulation.Tests.Workloads;
 
 /// <summary>A client that does, step by step, whatever is drawn.</summary>
-internal sealed class Worker(SimulatedProcess process, int steps, bool areSessionsEnded)
+internal sealed class Worker(SimulatedProcess process, bool areSessionsEnded)
 {
     public static readonly ZPath Lock = "/lock";
     public static readonly ZPath Counter = "/counter";
@@ -14,6 +14,10 @@ internal sealed class Worker(SimulatedProcess process, int steps, bool areSessio
     public static readonly ZPath Fleeting = "/fleeting";
     public static readonly ZPath Tenants = "/tenants";
 
+    // The kinds of steps: see StepAsync.
+    private const int Kinds = 20;
+    private static readonly int[] BriefKinds = [1, 2, 3, 4, 5, 5, 6, 10, 15, 17, 18, 19];
+
     private readonly SeededRandom _random = process.Simulation.Random.Fork(process.Name);
     private readonly ICoordinationClient _client = process.Client;
     private ICoordinationClient? _second;
@@ -21,18 +25,26 @@ internal sealed class Worker(SimulatedProcess process, int steps, bool areSessio
 
     private OneShotReader OneShot => new(process, _random);
 
-    public async Task RunAsync()
+    /// <summary>Takes steps of all kinds. Many of them last for seconds.</summary>
+    public Task RunAsync(int steps, Func<bool> goesOn) =>
+        RunAsync(() => steps-- > 0 && goesOn(), restChance: 0.7, () => _random.Next(Kinds));
+
+    /// <summary>Takes only steps that wait for nothing but answers, and seldom rests.</summary>
+    public Task HurryAsync(Func<bool> goesOn) =>
+        RunAsync(goesOn, restChance: 0.1, () => BriefKinds[_random.Next(BriefKinds.Length)]);
+
+    private async Task RunAsync(Func<bool> goesOn, double restChance, Func<int> drawKind)
     {
         _ = new LossMonitor(process).RunAsync();
         if (_random.Chance(0.4))
             _ = Watcher.FollowAsync(process, Registers, isRecursive: true, includeExisting: false);
-        for (int step = 0; step < steps; step++)
+        while (goesOn())
         {
-            if (_random.Chance(0.7))
+            if (_random.Chance(restChance))
                 await process.TimeProvider.DelayAsync(_random.NextTime(TimeSpan.Zero, TimeSpan.FromSeconds(2)));
             try
             {
-                await StepAsync();
+                await StepAsync(drawKind());
             }
             catch (CoordinationException)
             {
@@ -44,7 +56,7 @@ internal sealed class Worker(SimulatedProcess process, int steps, bool areSessio
             await _second.DisposeAsync();
     }
 
-    private Task StepAsync() => _random.Next(20) switch
+    private Task StepAsync(int kind) => kind switch
     {
         0 => new Contender(process, _random).HoldOnceAsync(),
         1 => AddOneAsync(),

@@ -54,6 +54,10 @@ internal static class World
     public static Task RunAboveClusterAsync(Testing.Simulation simulation) =>
         RunAsync(simulation, log: null, replicas: 3);
 
+    /// <summary>The seed of RAFT.md §10.6: three replicas, and about 2,000 operations in a minute of faults.</summary>
+    public static Task RunAboveBusyClusterAsync(Testing.Simulation simulation) =>
+        RunAsync(simulation, log: null, replicas: 3, worsen: BusyClients.Adapt, isBusy: true);
+
     /// <summary>The same above five replicas.</summary>
     public static Task RunAboveFiveAsync(Testing.Simulation simulation) =>
         RunAsync(simulation, log: null, replicas: 5);
@@ -91,7 +95,8 @@ internal static class World
         int replicas = 0,
         bool hasPlainHandshakes = false,
         bool allowsReadOnly = false,
-        Action<Faults>? worsen = null)
+        Action<Faults>? worsen = null,
+        bool isBusy = false)
     {
         SeededRandom random = simulation.Random;
         StartEnsemble(simulation, log, replicas, hasPlainHandshakes, allowsReadOnly, worsen);
@@ -100,6 +105,7 @@ internal static class World
 
         SimulatedProcess setup = simulation.Spawn("setup", SetUpAsync);
         await setup.Ended;
+        BusyClients? busy = isBusy ? new BusyClients(simulation, () => ClientOptions(random, allowsReadOnly)) : null;
         SimulatedProcess[] watchers =
         [
             .. Enumerable.Range(0, 2).Select(i =>
@@ -120,11 +126,20 @@ internal static class World
 
         await Task.WhenAll(workers.Select(worker => worker.Ended));
         await crashes;
+        await (busy?.Ended ?? Task.CompletedTask);
         simulation.StopFaults();
         if (replicas > 0)
             await ClusterLiveness.RequireAsync(simulation, simulation.Ensemble!); // Not null: it was started above.
         await SettleAsync(simulation, watchers);
+        Check(simulation, watchers, areSessionsEnded, hasPlainHandshakes);
 
+        Task WorkAsync(SimulatedProcess process) =>
+            new Worker(process, areSessionsEnded).RunAsync(steps, () => busy?.GoOn() ?? true);
+    }
+
+    private static void Check(
+        Testing.Simulation simulation, SimulatedProcess[] watchers, bool areSessionsEnded, bool hasPlainHandshakes)
+    {
         // Who takes a session over and closes it ends what it holds before its client can know. And in some worlds no
         // worker draws the lock.
         if (!areSessionsEnded && simulation.History.Holdings.Count > 0)
@@ -137,8 +152,6 @@ internal static class World
         Assert.Null(simulation.Ensemble!.Failure); // Not null: it was started above.
         Assert.True(watchers.All(watcher => watcher.Client.State == ConnectionState.Connected));
         Assert.Equal(watchers.Length, simulation.Ensemble.SessionCount);
-
-        Task WorkAsync(SimulatedProcess process) => new Worker(process, steps, areSessionsEnded).RunAsync();
     }
 
     private static void StartEnsemble(
@@ -169,9 +182,9 @@ internal static class World
             return;
         }
 
-        worsen?.Invoke(faults);
         faults.CrashesPerMinute = 1;
         faults.ReplacementsPerMinute = 1;
+        worsen?.Invoke(faults);
         simulation.Cluster(replicas, faults, replica =>
         {
             (replica.ReapInterval, replica.Limits) = (options.ReapInterval, options.Limits);

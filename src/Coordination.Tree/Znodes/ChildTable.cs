@@ -10,7 +10,8 @@ namespace Coordination.Tree.Znodes;
 /// <para>Most large parents get their children in the order of their names, as a queue does. The place of a new child
 /// is then in memory that was not used for long, and a creation waited for it a fifth of its time. So the child with
 /// the greatest name stands apart. A greater name needs no search. The processor fetches the place of a child in the
-/// background, and the child moves there when the next one comes.</para>
+/// background, and the child moves there when the next one comes. In a table with parts, such children move in
+/// batches: see <see cref="WaitingChildren"/>.</para>
 /// </remarks>
 internal sealed class ChildTable
 {
@@ -24,6 +25,7 @@ internal sealed class ChildTable
 
     private ChildSlots _undivided; // Not used while there are parts.
     private ChildSlots[]? _parts;
+    private WaitingChildren? _waiting; // Null unless a child has waited since the table has parts.
 
     // The entry of the child with the greatest name, which is in no part. If that child is removed, the
     // greatest name is unknown. The entry is then 0, and each new name needs a search, until the table is empty.
@@ -48,10 +50,14 @@ internal sealed class ChildTable
     /// <summary>Returns the slot of a child; 0 if there is none with this name.</summary>
     public int Find(ZnodeSlots slots, ulong pathHash, ReadOnlySpan<char> name, out Znode? child)
     {
-        if (_greatest >> 32 != pathHash >> 32 || _greatest == 0 || !slots[GreatestSlot].IsNamed(name))
-            return PartOf(pathHash).Find(slots, pathHash, name, out child);
-        child = slots[GreatestSlot];
-        return GreatestSlot;
+        if (_greatest >> 32 == pathHash >> 32 && _greatest != 0 && slots[GreatestSlot].IsNamed(name))
+        {
+            child = slots[GreatestSlot];
+            return GreatestSlot;
+        }
+
+        Settle();
+        return PartOf(pathHash).Find(slots, pathHash, name, out child);
     }
 
     /// <inheritdoc cref="ChildSlots.Touch" />
@@ -73,14 +79,13 @@ internal sealed class ChildTable
         int order = _greatest != 0 ? Znode.CompareNames(child, slots[GreatestSlot]) : Count == 0 ? 1 : -1;
         if (order > 0)
         {
-            if (_greatest != 0)
-                PartOf(_greatest).Add(_greatest);
-            _greatest = ChildSlots.EntryOf(child, slot);
-            PartOf(_greatest).Prefetch(_greatest);
+            ReplaceGreatest(ChildSlots.EntryOf(child, slot));
         }
-        else if (order == 0 || !PartOf(child.PathHash).TryAdd(slots, child, slot))
+        else
         {
-            return false;
+            Settle();
+            if (order == 0 || !PartOf(child.PathHash).TryAdd(slots, child, slot))
+                return false;
         }
 
         Count++;
@@ -91,6 +96,7 @@ internal sealed class ChildTable
     /// <summary>Removes a child, which must be in the table.</summary>
     public void Remove(Znode child, int slot)
     {
+        Settle();
         if (slot == GreatestSlot)
             _greatest = 0;
         else
@@ -104,6 +110,7 @@ internal sealed class ChildTable
     /// <summary>Copies the slots of all children, in no particular order.</summary>
     public void CopyTo(Span<int> slots)
     {
+        Settle();
         if (_greatest != 0)
             slots[Count - 1] = GreatestSlot;
         if (_parts is null)
@@ -129,6 +136,44 @@ internal sealed class ChildTable
         return ref _parts[(int)(pathHash >> 32) & (Parts - 1)];
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void ReplaceGreatest(ulong entry)
+    {
+        (ulong before, _greatest) = (_greatest, entry);
+        if (_parts is null)
+        {
+            if (before != 0)
+                _undivided.Add(before);
+            _undivided.Prefetch(entry);
+        }
+        else if (before != 0)
+        {
+            (_waiting ??= new()).Add(before);
+            if (_waiting.Count == WaitingChildren.Most)
+                Insert(_waiting);
+        }
+    }
+
+    /// <summary>Moves the waiting children into the parts. Call it before any other use of the parts.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Settle()
+    {
+        if (_waiting is { Count: > 0 } waiting)
+            Insert(waiting);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Insert(WaitingChildren waiting)
+    {
+        ReadOnlySpan<ulong> entries = waiting.TakeAll();
+        int read = 0;
+        foreach (ulong entry in entries)
+            read += Touch(entry);
+        waiting.Read += read;
+        foreach (ulong entry in entries)
+            PartOf(entry).Add(entry);
+    }
+
     private void DivideIfLarge()
     {
         if (Count != MostUndivided || _parts is not null)
@@ -142,7 +187,7 @@ internal sealed class ChildTable
     private void Unite(ChildSlots[] parts)
     {
         _undivided = new ChildSlots(Count);
-        _parts = null;
+        (_parts, _waiting) = (null, null);
         foreach (ref readonly ChildSlots part in parts.AsSpan())
             Take(part);
     }

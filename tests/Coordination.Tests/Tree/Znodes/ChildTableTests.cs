@@ -76,6 +76,51 @@ public sealed class ChildTableTests
         int Find(int i) => table.Find(slots, children[i].PathHash, children[i].NameText, out _);
     }
 
+    /// <summary>Children in the order of their names wait for their places, and each first use must see them.</summary>
+    [Theory]
+    [InlineData("find"), InlineData("has"), InlineData("add"), InlineData("remove"), InlineData("list")]
+    public void A_large_table_has_its_newest_children(string firstUse)
+    {
+        var slots = new ZnodeSlots();
+        slots.Take(Make("", 0));
+        var table = new ChildTable(Many);
+        var places = new List<int>();
+        for (int run = 2, number = 0; run <= 2 * WaitingChildren.Most + 2; run++)
+        {
+            for (int i = 0; i < run; i++)
+            {
+                string name = $"child-{number++:D6}";
+                places.Add(slots.Take(Make(name, HashOf(name, collide: false))));
+                Assert.True(table.TryAdd(slots, slots[places[^1]], places[^1]));
+            }
+
+            Use(slots[places[^2]], places[^2]);
+        }
+
+        AssertListed();
+
+        void Use(Znode child, int slot)
+        {
+            if (firstUse == "find")
+                Assert.Equal(slot, table.Find(slots, child.PathHash, child.NameText, out _));
+            else if (firstUse == "has")
+                Assert.True(table.Has(slots, child.PathHash, child.NameText));
+            else if (firstUse == "add")
+                Assert.False(table.TryAdd(slots, child, slot));
+            else if (firstUse == "list")
+                AssertListed();
+            else if (places.Remove(slot))
+                table.Remove(child, slot);
+        }
+
+        void AssertListed()
+        {
+            int[] listed = new int[table.Count];
+            table.CopyTo(listed);
+            Assert.Equal(places, listed.Order());
+        }
+    }
+
     [Fact]
     public void No_name_is_added_twice_whatever_its_letters_are() => Cases.ForAll(300, (byte[] steps) =>
     {

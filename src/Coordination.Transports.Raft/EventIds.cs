@@ -34,6 +34,7 @@ internal static class EventIds
     public const int OnlyMember = 5029;
     public const int AsksToJoin = 5030;
     public const int StillAsksToJoin = 5031;
+    public const int MemberReplaced = 5032;
     public const int DiscoveryFailed = 5040;
     public const int FoundersUnnamed = 5041;
     public const int LeaderKnown = 5042;

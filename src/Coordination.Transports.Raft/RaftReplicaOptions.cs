@@ -62,9 +62,10 @@ public sealed class RaftReplicaOptions : EnsembleOptions
 
     /// <summary>
     /// Whether a replica with an empty directory adds itself to the existing cluster. If a member has its number and
-    /// does not answer, this replica replaces that member. So a lost disk needs no operator. Most members must still
-    /// run, without <see cref="FixedPeers"/>. A directory with restored data never joins by itself. Default: false, the
-    /// replica waits for <see cref="RaftReplica.AddMemberAsync"/>.
+    /// is silent for 100 ticks, this replica replaces that member. So a lost disk needs no operator. Most members must
+    /// still run, without <see cref="FixedPeers"/>. The replica gets the address and the role that it has in
+    /// <see cref="Peers"/>. A directory with restored data never joins by itself. Default: false, the replica waits for
+    /// <see cref="RaftReplica.AddMemberAsync"/>.
     /// </summary>
     public bool AutoJoin { get; set; }
 
@@ -103,6 +104,8 @@ public sealed class RaftReplicaOptions : EnsembleOptions
         if (FixedPeers && AutoJoin)
             faults.AddError("FixedPeers cannot be combined with AutoJoin.");
         // A single founder would found another cluster whenever it starts with an empty directory.
+        if (AutoJoin && Peers.Count < 2 && FindPeers is null)
+            faults.AddError("AutoJoin needs Peers that name other members too, or FindPeers.");
         if (FounderCount is < 2 or > MemberChange.MostVoters)
             faults.AddError($"FounderCount is {FounderCount}; it must be from 2 to {MemberChange.MostVoters}.");
         ValidateOptionsResult result = faults.Build();

@@ -59,7 +59,7 @@ internal abstract record PeerMessage
     public sealed record Greeting(uint Seeds, ReadOnlyMemory<byte> Members, byte Level) : PeerMessage;
 
     /// <summary>
-    /// Asks the leader to add, change or remove a member. A replica without a cluster may ask only for itself.
+    /// Asks the leader to add, change or remove a member. A replica that is no member may ask only for itself.
     /// </summary>
     /// <param name="Basis">
     /// The version of the members on which the request is based. If the leader has another version, it ignores the

@@ -275,7 +275,11 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         if (routes.Remove(id, out Route? old))
             End(old.Link);
         PeerLink link = NewLink(id, addresses);
-        link.Seen = old?.Link.Seen; // The addresses may be out of date, and the other replica does not dial again.
+
+        // The addresses may be out of date, and the other replica does not dial again.
+        bool wasStranger = _strangers.TryGetValue(id, out var met) && met.Incarnation == member.Incarnation
+            && old?.Member.Incarnation != member.Incarnation;
+        link.Seen = wasStranger ? met.Link.Seen : old?.Link.Seen;
         routes.Add(id, new Route(member, link));
     }
 

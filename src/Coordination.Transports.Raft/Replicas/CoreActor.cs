@@ -198,7 +198,7 @@ internal sealed class CoreActor(
                 Take(peer, commands);
                 break;
             case PeerMessage.Change own when own.Wanted.Id == peer && !core.Members.Has(peer, own.Wanted.Incarnation):
-                changes.Admit(core, own, isNumberInUse: peer == _self || exchanges.HasAnswered(peer));
+                changes.Admit(core, own);
                 break;
             case PeerMessage.Change change:
                 changes.Take(core, change);
@@ -211,6 +211,7 @@ internal sealed class CoreActor(
                 break;
             case PeerMessage.Ping ping:
                 levels.OnSaid(peer, ping.Level);
+                changes.Lost.OnHeard(peer);
                 if (exchanges.MayAnswer(core, peer, ping))
                     parts.Peers.Send(peer, new PeerMessage.Pong(ping.Term, ping.SentAt, core.Commit));
                 if (exchanges.TryYieldTo(core, peer, ping))

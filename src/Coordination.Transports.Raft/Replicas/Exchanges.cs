@@ -115,10 +115,6 @@ internal sealed class Exchanges(
         Prove(core, core.Leader == self ? core.Commit : pong.Commit);
     }
 
-    /// <summary>Whether a member has answered within the patience. Any thread may call this.</summary>
-    public bool HasAnswered(byte member) =>
-        Volatile.Read(ref _answered[member]) is not 0 and var answered && Now - answered <= _patience;
-
     /// <summary>
     /// The values of a leader for <c>mntr</c>: the number of connected members, the voters among them that get new
     /// entries at once, the members without a vote, and the pending syncs.
@@ -132,7 +128,8 @@ internal sealed class Exchanges(
         int observers = 0;
         foreach (Member member in core.Members.Members)
         {
-            if (member.Id == self || !HasAnswered(member.Id))
+            long answered = Volatile.Read(ref _answered[member.Id]);
+            if (member.Id == self || answered == 0 || Now - answered > _patience)
                 continue;
             learners++;
             observers += core.Members.IsVoter(member.Id) ? 0 : 1;

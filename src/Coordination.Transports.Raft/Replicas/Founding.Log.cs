@@ -28,7 +28,8 @@ internal sealed partial class Founding
             EventIds.OtherDirectory,
             LogLevel.Warning,
             "Replica {Self} waits: the cluster of replica {Member} knows it with another directory, whose votes this "
-            + "one lacks. If that directory is lost, start with AutoJoin, or remove the member and add it again.")]
+            + "one lacks. If that directory is lost, remove the member and add it again, or start an empty directory "
+            + "with AutoJoin.")]
         public static partial void IsAnother(ILogger logger, byte self, byte member);
     }
 }

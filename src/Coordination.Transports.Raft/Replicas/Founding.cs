@@ -183,10 +183,6 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
             if (member.HasJoined)
                 Join(member.ClusterId, members);
         }
-        else if (!members.IsJoint && _requests?.FindRefusal(members) is { } refusal)
-        {
-            _fail(refusal);
-        }
         else
         {
             Await(members, member);

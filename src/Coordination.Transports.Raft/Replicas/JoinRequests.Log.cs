@@ -12,11 +12,7 @@ internal sealed partial class JoinRequests
             "Replica {Self} has an empty directory, and asks the cluster to add it {Place}.")]
         public static partial void Asks(ILogger logger, byte self, string place);
 
-        [LoggerMessage(
-            EventIds.StillAsksToJoin,
-            LogLevel.Warning,
-            "Replica {Self} still waits to be added. Most members must be connected to a leader without "
-            + "FixedPeers.{Condition}")]
-        public static partial void StillAsks(ILogger logger, byte self, string condition);
+        [LoggerMessage(EventIds.StillAsksToJoin, LogLevel.Warning, "Replica {Self} still waits to be added. {Reason}")]
+        public static partial void StillAsks(ILogger logger, byte self, string reason);
     }
 }

@@ -10,36 +10,29 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </summary>
 /// <param name="self">This replica, as the member that it wants to be.</param>
 /// <param name="peers">The connections to the other replicas.</param>
-/// <param name="patience">The number of requests after which a warning is logged.</param>
+/// <param name="patience">The number of rounds of requests after which a warning is logged.</param>
 /// <param name="logger">The logger.</param>
 internal sealed partial class JoinRequests(Member self, IPeers peers, int patience, ILogger logger)
 {
-    private int _requests;
+    private const string NeedsLeader = "Most members must be connected to a leader without FixedPeers.";
+    private const string NeedsNumber = "The member with its number must be stopped.";
 
-    /// <summary>Returns why these members can never add this replica; null if they can.</summary>
-    public Exception? FindRefusal(Membership members)
-    {
-        Member[] next = [.. members.Members.ToArray().Where(member => member.Id != self.Id), self];
-        return MemberChange.FindExcess(next) is { } excess
-            ? new InvalidOperationException($"Replica {self.Id} cannot join. {excess}")
-            : null;
-    }
+    private long _requests;
 
-    /// <summary>Asks all members, as any of them may lead.</summary>
+    /// <summary>Asks all members, as any of them may lead. It asks nobody while the cluster has no room.</summary>
+    /// <param name="members">The newest members that this replica has heard of.</param>
     public void Send(Membership members)
     {
-        var request = new PeerMessage.Change(members.Version, self);
-        foreach (Member member in members.Members)
-        {
-            if (member.Id != self.Id)
-                peers.Send(member.Id, request);
-        }
+        Member[] others = [.. members.Members.ToArray().Where(member => member.Id != self.Id)];
+        string? excess = MemberChange.FindExcess([.. others, self]);
+        foreach (Member member in excess is null ? others : [])
+            peers.Send(member.Id, new PeerMessage.Change(members.Version, self));
 
-        int requests = Interlocked.Increment(ref _requests);
-        bool isTaken = members.TryFind(self.Id, out _);
+        long requests = Interlocked.Increment(ref _requests);
+        bool isTaken = others.Length < members.Members.Length;
         if (requests == 1)
             Log.Asks(logger, self.Id, isTaken ? "in place of the member with its number" : "as a new member");
         else if (requests == patience)
-            Log.StillAsks(logger, self.Id, isTaken ? " The member with its number must be stopped." : "");
+            Log.StillAsks(logger, self.Id, excess ?? (isTaken ? $"{NeedsLeader} {NeedsNumber}" : NeedsLeader));
     }
 }

@@ -2,6 +2,7 @@ using Coordination.Raft;
 using Coordination.Raft.Members;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Work;
+using Microsoft.Extensions.Logging;
 
 namespace Coordination.Transports.Raft.Replicas;
 
@@ -18,8 +19,9 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </param>
 /// <param name="scheduler">The scheduler that completes the callers' waits.</param>
 /// <param name="onRemoved">Called when this replica was removed from the cluster.</param>
-internal sealed class MemberChanges(
-    Roster roster, string address, int patience, IWorkScheduler scheduler, Action onRemoved)
+/// <param name="logger">A logger that never blocks.</param>
+internal sealed partial class MemberChanges(
+    Roster roster, string address, int patience, IWorkScheduler scheduler, Action onRemoved, ILogger logger)
 {
     // The basis of a member's announcement of its address. It changes nothing else, and the member may have missed
     // other changes while the leader could not reach it.
@@ -31,6 +33,9 @@ internal sealed class MemberChanges(
     private Membership _members = roster.Settled;
     private long _term;
     private int _calmTicks;
+
+    /// <summary>The members that an empty directory may replace. Only the core's thread uses this.</summary>
+    public LostMembers Lost { get; } = new(roster.Self.ReplicaId);
 
     /// <summary>Requests a change, and returns when it is done. Any thread may call this.</summary>
     public async ValueTask WantAsync(Member wanted, CancellationToken cancellationToken)
@@ -83,6 +88,7 @@ internal sealed class MemberChanges(
     public void Tick(RaftCore core, IPeers peers)
     {
         CountCalm(core);
+        Lost.Tick(core);
         Follow(core); // The core may know newer members.
         Membership settled = roster.Settled;
         if (roster.IsRemovedBy(settled))
@@ -145,20 +151,24 @@ internal sealed class MemberChanges(
     }
 
     /// <summary>
-    /// Takes the next step for a replica that asks to be added: see <see cref="JoinRequests"/>. A silent member with
-    /// its number is removed first. The replica then sees the new members, and asks again.
+    /// Takes the next step for a replica that asks to be added: see <see cref="JoinRequests"/>. A lost member with its
+    /// number is removed first. The replica then sees the new members, and asks again.
     /// </summary>
-    /// <param name="core">The core.</param>
-    /// <param name="request">The replica's request.</param>
-    /// <param name="isNumberInUse">Whether a member with the same number has answered recently.</param>
-    public void Admit(RaftCore core, PeerMessage.Change request, bool isNumberInUse)
+    public void Admit(RaftCore core, PeerMessage.Change request)
     {
+        Membership before = core.Members;
         if (request.Basis == AnyVersion || request.Wanted.Roles == MemberRoles.Leaving)
             return;
-        if (!core.Members.TryFind(request.Wanted.Id, out Member lost))
+        if (!before.TryFind(request.Wanted.Id, out Member old))
+        {
             Take(core, request);
-        else if (!isNumberInUse && _calmTicks >= patience) // A new leader has not heard anybody yet.
-            Take(core, request with { Wanted = lost with { Roles = MemberRoles.Leaving } });
+        }
+        else if (Lost.Has(old))
+        {
+            Take(core, request with { Wanted = old with { Roles = MemberRoles.Leaving } });
+            if (core.Members != before)
+                Log.Replaces(logger, roster.Self.ReplicaId, old.Id, old.Address, request.Wanted.Address);
+        }
     }
 
     private void Ask(RaftCore core, IPeers peers, PeerMessage.Change change)

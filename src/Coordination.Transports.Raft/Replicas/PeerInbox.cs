@@ -42,13 +42,13 @@ internal sealed class PeerInbox(
                 silent.OnHeard(from.ReplicaId);
             Take(from.ReplicaId, message);
         }
+        else if (message is PeerMessage.Change change && !isFixed && IsAboutSender(from, change))
+        {
+            Take(from.ReplicaId, change);
+        }
         else if (from.ClusterId == roster.Self.ClusterId)
         {
             TakeOfStranger(from, message);
-        }
-        else if (message is PeerMessage.Change change && !isFixed && IsApplication(from, change))
-        {
-            Take(from.ReplicaId, change);
         }
     }
 
@@ -76,8 +76,8 @@ internal sealed class PeerInbox(
             + "correct Peers."));
     }
 
-    private static bool IsApplication(ReplicaIdentity from, PeerMessage.Change change) =>
-        !from.HasJoined && change.Wanted.Id == from.ReplicaId && change.Wanted.Incarnation == from.Incarnation;
+    private static bool IsAboutSender(ReplicaIdentity from, PeerMessage.Change change) =>
+        change.Wanted.Id == from.ReplicaId && change.Wanted.Incarnation == from.Incarnation;
 
     private void Take(byte peer, PeerMessage message)
     {

@@ -292,12 +292,12 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         _roster = new Roster(_directory.Identity, core, time);
         _roster.Recall([.. restored.EarlierMembers, restored.Header.Members], recovered.Entries);
         string address = _options.Peers.FirstOrDefault(peer => peer.Id == _options.Replica)?.Address ?? "";
-        _changes = new MemberChanges(_roster, address, _ticksOfSilence, _scheduler, OnRemoved);
+        ILogger apart = SteadyLogger.AlwaysApart(_logger, _scheduler);
+        _changes = new MemberChanges(_roster, address, _ticksOfSilence, _scheduler, OnRemoved, apart);
         if (_options.AllowReconfiguration && !IsAlone)
             new Reconfigurer(_changes, _roster, Ensemble, time).Serve(_standing);
         parts.Core = new CoreActor(
             core, parts, _exchanges, _roster, _changes, levels, _random.NextInt64(), _scheduler, Fail);
-        ILogger apart = SteadyLogger.AlwaysApart(_logger, _scheduler);
         parts.Watch = new ReplicaWatch(_options.Replica, core, parts, Ensemble, apart);
         _standing.Changed = IsAlone ? null : parts.Watch.OnLed;
         _parts = parts;

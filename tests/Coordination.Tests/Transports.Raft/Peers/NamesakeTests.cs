@@ -48,6 +48,27 @@ public sealed class NamesakeTests
         Assert.False(_atFirst.NextLossAsync().IsCompleted);
     }
 
+    /// <summary>Its connection stays, so it does not dial again.</summary>
+    [Fact]
+    public async Task When_it_replaces_the_member_it_is_still_reached_where_it_has_dialled_from()
+    {
+        await using TcpPeers first = StartFirst();
+        var heard = new RecordingReceiver();
+        await using TcpPeers successor = await StartNamesakeAsync(heard);
+        var added = new Member(2, _atFirst.Sender.Incarnation, MemberRoles.Voter, _members[1].Address);
+
+        first.Connect(new Membership([added], version: 2));
+
+        for (int attempt = 0; attempt < 4 && !heard.First.IsCompleted; attempt++)
+        {
+            first.Send(2, Ping);
+            await Task.WhenAny(heard.First, _atFirst.NextLossAsync());
+            _time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        Assert.True(heard.First.IsCompleted);
+    }
+
     private TcpPeers StartFirst()
     {
         TcpPeers first = Start(_members, 1, _atFirst);

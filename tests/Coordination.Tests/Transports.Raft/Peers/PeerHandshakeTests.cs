@@ -115,6 +115,19 @@ public sealed class PeerHandshakeTests
         Assert.Equal([1, 0], wire.ToArray().Skip(hello.Length + 8).Take(2));
     }
 
+    [Fact]
+    public void The_dialling_replica_names_the_versions_of_one_that_is_too_new()
+    {
+        using var wire = new MemoryStream();
+        wire.Write([.. new byte[80], .. "COORPEER"u8, 2, 1, .. new byte[70 + 32]]); // Room for our hello comes first.
+        wire.Position = 0;
+
+        IOException error =
+            Assert.Throws<IOException>(() => PeerHandshake.Dial(wire, HelloOf(1, OneCluster), to: 2, Secret));
+
+        Assert.Equal("it speaks the protocol versions 2 to 3, and this replica 1", error.Message);
+    }
+
     /// <summary>Replica 1 dials replica 2; returns what each side complains of.</summary>
     private static async Task<(string? Dialler, string? Listener)> ShakeAsync(
         byte to, byte[] own, byte[] other, Guid? otherCluster = null, (byte[]? Own, byte[]? Other) accepted = default)

@@ -23,10 +23,12 @@ public sealed class AutoJoinTests
                 await before.CreateAsync($"/{id}");
             await world.StopAsync(id, isLost: true);
             world.Start(id, 1, 2, 3);
-            await world.PassAsync(9_000);
+            await world.PassAsync(15_000);
             AssertVotes(world, id);
             Assert.Contains(EventIds.AsksToJoin, EventsOf(world, id));
             Assert.DoesNotContain(EventIds.OtherDirectory, EventsOf(world, id));
+            Assert.Contains(world.LogOf(world.Leader).Lines, line =>
+                line.Id == EventIds.MemberReplaced && line.Text.Contains($"host{id}:1", StringComparison.Ordinal));
         }
 
         await using (CoordinationClient after = await world.ConnectAsync("after", 1))
@@ -43,7 +45,7 @@ public sealed class AutoJoinTests
 
         world.Start(4, 1, 2, 3, 4);
         world.Start(5, [.. MemberWorld.Peers(1, 2, 3), new RaftPeer(5, "host5:1") { IsObserver = true }]);
-        await world.PassAsync(9_000);
+        await world.PassAsync(15_000);
 
         Assert.Equal([1, 2, 3, 4], world.VotersOf(5));
         Assert.NotNull(world.Replicas[5].Ensemble.Mode);
@@ -59,13 +61,13 @@ public sealed class AutoJoinTests
         await world.StopAsync(3, isLost: true);
         world.Network.Loses = static (to, message) => to == 3 && message is PeerMessage.Core;
         world.Start(3, 1, 2, 3);
-        await world.PassAsync(9_000);
+        await world.PassAsync(15_000);
         Assert.True(world.Replicas[1].Members?.HasJoining);
 
         await world.StopAsync(3, isLost: true);
         world.Network.Loses = static (_, _) => false;
         world.Start(3, 1, 2, 3);
-        await world.PassAsync(9_000);
+        await world.PassAsync(15_000);
 
         AssertVotes(world, 3);
         await world.StopAllAsync();
@@ -77,15 +79,66 @@ public sealed class AutoJoinTests
         var world = new MemberWorld(simulation);
         await world.StartThreeAsync();
         await world.PassAsync(5_000);
-        Membership? before = world.Replicas[1].Members;
+        long? before = world.Replicas[1].Members?.Version;
 
-        var namesake = new ReplicaUnderTest(simulation, id, life: 9) { Configure = options => options.AutoJoin = true };
+        ReplicaUnderTest namesake = Newcomer(simulation, id);
         RunningReplica second = namesake.Start(world.Network.Join(id), MemberWorld.Peers(1, 2, 3));
         await world.PassAsync(15_000);
 
-        Assert.Same(before, world.Replicas[1].Members);
+        // A new leader has not heard it yet, and a restart is no loss.
+        await world.Replicas[world.Leader].HandOverAsync();
+        await world.PassAsync(15_000);
+        world.CutOff(id);
+        await world.PassAsync(3_000);
+        world.Network.Heal();
+        await world.PassAsync(15_000);
+
+        Assert.All(world.Replicas.Values, replica => Assert.Equal(before, replica.Members?.Version));
         Assert.Contains("must be stopped", namesake.Log.Lines.Single(line => line.Id == EventIds.StillAsksToJoin).Text);
         await second.DisposeAsync();
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task Of_two_empty_directories_with_one_number_the_first_stays() =>
+        Simulation.SweepAsync(5, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(40) } };
+        await world.StartThreeAsync();
+        await world.StopAsync(3, isLost: true);
+
+        RunningReplica[] both =
+        [
+            Newcomer(simulation, 3, life: 8).Start(world.Network.Join(3), MemberWorld.Peers(1, 2, 3)),
+            Newcomer(simulation, 3).Start(world.Network.Join(3), MemberWorld.Peers(1, 2, 3)),
+        ];
+        await world.PassAsync(40_000);
+
+        Assert.Single(both, replica => replica.Ensemble.Mode is not null);
+        Assert.Single(EventsOf(world, 1).Concat(EventsOf(world, 2)), id => id == EventIds.MemberReplaced);
+        foreach (RunningReplica replica in both)
+            await replica.DisposeAsync();
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_replica_that_finds_the_others_in_a_registry_replaces_its_predecessor() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation)
+        {
+            AutoJoin = true,
+            Registry = static (_, _) => Task.FromResult<IReadOnlyList<RaftPeer>>(MemberWorld.Peers(1, 2, 3)),
+        };
+        for (byte id = 1; id <= 3; id++)
+            world.Start(id, id);
+        await world.PassAsync(10_000);
+
+        await world.StopAsync(1, isLost: true);
+        world.Start(1, 1);
+        await world.PassAsync(20_000);
+
+        AssertVotes(world, 1);
         await world.StopAllAsync();
     });
 
@@ -135,7 +188,7 @@ public sealed class AutoJoinTests
         byte[] backup = await BackupWorld.SaveAsync(world.Replicas[1]);
         await world.StopAsync(3, isLost: true);
 
-        var restored = new ReplicaUnderTest(simulation, 3, life: 9) { Configure = options => options.AutoJoin = true };
+        ReplicaUnderTest restored = Newcomer(simulation, 3);
         await BackupWorld.RestoreAsync(restored.Disk, backup);
         RunningReplica third = restored.Start(world.Network.Connect(3), MemberWorld.Peers(1, 2, 3));
         await world.PassAsync(15_000);
@@ -146,29 +199,43 @@ public sealed class AutoJoinTests
         await world.StopAllAsync();
     });
 
-    [Fact]
-    public void Fixed_peers_exclude_it()
+    /// <summary>A replica that names only itself would found a second cluster.</summary>
+    [Theory, InlineData(3, true), InlineData(1, false), InlineData(0, false)]
+    public void It_needs_other_peers_that_are_not_fixed(int peers, bool areFixed)
     {
-        var options = new RaftReplicaOptions { Directory = "d", AutoJoin = true, FixedPeers = true };
+        var options = new RaftReplicaOptions
+        {
+            Directory = "d",
+            Peers = MemberWorld.Peers(1, 2, 3)[..peers],
+            FixedPeers = areFixed,
+            AutoJoin = true,
+        };
 
         Assert.Contains("AutoJoin", Assert.Throws<OptionsValidationException>(options.Validate).Message);
     }
 
     [Fact]
-    public Task An_eighth_voter_fails_and_says_why() => Simulation.RunAsync(1, async simulation =>
+    public Task An_eighth_voter_says_why_it_waits_and_joins_when_there_is_room() =>
+        Simulation.RunAsync(1, async simulation =>
     {
         var world = new MemberWorld(simulation) { AutoJoin = true };
         for (byte id = 1; id <= 7; id++)
             world.Start(id, 1, 2, 3, 4, 5, 6, 7);
         await world.PassAsync(5_000);
 
-        RunningReplica eighth = world.Start(8, 1, 2, 8);
-        await world.PassAsync(5_000);
-
-        Assert.Contains("at most 7", eighth.Ensemble.Failure?.Message, StringComparison.Ordinal);
+        world.Start(8, 1, 2, 8);
+        await world.PassAsync(15_000);
+        Assert.Contains("at most 7", world.LogOf(8).Lines.Single(line => line.Id == EventIds.StillAsksToJoin).Text);
         Assert.Equal(7, world.Replicas[1].Members?.Members.Length);
+
+        await world.RemoveAsync(7, over: 1);
+        await world.PassAsync(15_000);
+        Assert.Equal([1, 2, 3, 4, 5, 6, 8], world.VotersOf(8));
         await world.StopAllAsync();
     });
+
+    private static ReplicaUnderTest Newcomer(Simulation simulation, byte id, int life = 9) =>
+        new(simulation, id, life: life) { Configure = options => options.AutoJoin = true };
 
     private static void AssertVotes(MemberWorld world, byte id) => Assert.All(world.Replicas.Values, replica =>
     {

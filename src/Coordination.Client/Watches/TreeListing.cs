@@ -1,5 +1,6 @@
 using Coordination.Calls;
 using Coordination.Requests;
+using Coordination.Work;
 
 namespace Coordination.Watches;
 
@@ -14,6 +15,7 @@ internal sealed class TreeListing
     private readonly Dictionary<string, long> _eventsBefore = new(StringComparer.Ordinal);
     private readonly List<ListedZnode> _znodes = [];
     private readonly List<ZPath> _vanished = [];
+    private readonly List<(ZPath Path, ErrorCode Code)> _refused = [];
     private bool _isReadOneByOne;
 
     private TreeListing(ZPath root) => Root = root;
@@ -77,14 +79,32 @@ internal sealed class TreeListing
     private async ValueTask ReadTreeAsync(ClientCore core, int most)
     {
         var unread = new Queue<ZPath>([Root]);
+        int attempt = 0;
         while (unread.Count > 0 && !IsCutShort)
         {
             ZPath[] batch = TakeBatch(unread);
             if (_isReadOneByOne || !await TryReadTogetherAsync(core, batch, unread).ConfigureAwait(false))
                 await ReadOneByOneAsync(core, batch, unread).ConfigureAwait(false);
+            bool hasAdvanced = _refused.Count < batch.Length;
+            attempt = hasAdvanced ? 0 : attempt;
+            PutRefusedBack(unread, attempt);
+            if (!hasAdvanced)
+                await core.Clock.DelayAsync(WatchRetries.Delay(attempt++, core.DrawJitter())).ConfigureAwait(false);
             IsCutShort = _znodes.Count + unread.Count > most;
         }
     }
+
+    // A busy server refuses some reads of every large listing. One that began anew after each refusal would never end.
+    private void PutRefusedBack(Queue<ZPath> unread, int attempt)
+    {
+        foreach ((ZPath path, ErrorCode code) in _refused)
+            unread.Enqueue(MayGoOn(path, code, attempt) ? path : throw CoordinationException.For(code, path));
+        _refused.Clear();
+    }
+
+    // Otherwise the caller begins anew or gives up. Before the root is read, that loses nothing.
+    private bool MayGoOn(ZPath path, ErrorCode code, int attempt) =>
+        path != Root && code.Outcome() != Outcome.SessionGone && WatchRetries.IsDue(code, attempt);
 
     /// <summary>
     /// Reads several znodes in one request. Returns false if that is impossible: Apache ZooKeeper's multi-read lists
@@ -103,6 +123,11 @@ internal sealed class TreeListing
         catch (RequestRejectedException tooLong) when (tooLong.Code == ErrorCode.MarshallingError)
         {
             return false;
+        }
+        catch (CoordinationException refused) when (MayGoOn(batch[0], refused.Code, attempt: 0))
+        {
+            _refused.AddRange(batch.Select(path => (path, refused.Code)));
+            return true;
         }
 
         IReadOnlyList<OperationResult> results = answered.Answer.Body!.Results; // Not null: there is no error.
@@ -140,7 +165,10 @@ internal sealed class TreeListing
         // would be missing.
         bool isKnown = code is ErrorCode.Ok or ErrorCode.NoNode || (code == ErrorCode.NoAuth && path != Root);
         if (!isKnown)
-            throw CoordinationException.For(code, path);
+        {
+            _refused.Add((path, code));
+            return;
+        }
 
         var body = answer as GetChildrenResponse;
         Note(path, code, body?.Stat, eventsBefore);

@@ -4,7 +4,8 @@ namespace Coordination.Watches;
 
 /// <summary>
 /// Decides whether the client repeats a request for its watch streams that a server has refused. A refusal that passes
-/// must not end a stream that has watched for days. One that lasts ends it within two seconds.
+/// must not end a stream that has watched for days. One that lasts ends it within two seconds, or within twelve
+/// if it concerns a znode below the watched one.
 /// </summary>
 internal static class WatchRetries
 {

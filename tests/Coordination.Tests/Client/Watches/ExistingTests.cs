@@ -170,6 +170,66 @@ public sealed class ExistingTests
         Assert.Equal([WatchEventType.Existing, WatchEventType.Synced], reader.ReadTypes());
     }
 
+    /// <summary>Apache ZooKeeper is read znode by znode, and refuses any request that has waited too long.</summary>
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_large_listing_ends_although_the_server_refuses_a_third_of_the_reads(bool isReadOneByOne)
+    {
+        const int Children = 3_000;
+        ScriptedClient scripted = ScriptedClient.Connected();
+        EventReader reader = WatchStreamTests.Armed(scripted, "/a", Tree);
+
+        var random = new Random(1);
+        int reads = AnswerAll(scripted, Children, isReadOneByOne, isRefused: _ => random.Next(3) == 0);
+
+        List<WatchEvent> seen = reader.Read();
+        Assert.Equal(WatchEventType.Synced, seen[^1].Type);
+        Assert.Equal(Children + 1, seen.Count(change => change.Type == WatchEventType.Existing));
+        Assert.InRange(reads, 1, 2 * Children);
+    }
+
+    [Fact]
+    public void A_znode_that_is_refused_again_and_again_ends_the_stream()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected();
+        EventReader reader = WatchStreamTests.Armed(scripted, "/a", Tree);
+
+        AnswerAll(scripted, children: 3, isReadOneByOne: true, isRefused: read =>
+            read is GetChildrenRequest { Path.Value: "/a/1" });
+
+        Assert.Equal(ErrorCode.ThrottledOp, Assert.Throws<RequestRejectedException>(reader.Read).Code);
+    }
+
+    /// <summary>Answers the reads of a minute for <c>/a</c> and its children, and returns their number.</summary>
+    private static int AnswerAll(
+        ScriptedClient scripted, int children, bool isReadOneByOne, Func<IRequest, bool> isRefused)
+    {
+        ScriptedConnection server = scripted.Server;
+        int reads = 0;
+        for (int step = 0, next = 0; step < 600; step++, scripted.Clock.PassMs(100))
+        {
+            server.AnswerPings(20);
+            for (; next < server.Sent.Count; next++, scripted.Clock.RunPosted())
+            {
+                if (server.Sent[next] is not { Body: MultiReadRequest or GetChildrenRequest } sent)
+                    continue;
+                bool refuses = isRefused(sent.Body);
+                reads++;
+                server.Answer(sent.Xid, 20, refuses ? null : AnswerOf(sent.Body), refuses ? ErrorCode.ThrottledOp : 0);
+            }
+        }
+
+        return reads;
+
+        Response AnswerOf(IRequest read) => read is MultiReadRequest all
+            ? new MultiResponse([.. all.Operations.Select(one =>
+                new OperationResult(OpCode.GetChildren2, ErrorCode.Ok, ChildrenOf(one, hasStat: !isReadOneByOne)))])
+            : ChildrenOf(read, hasStat: true);
+
+        GetChildrenResponse ChildrenOf(IRequest read, bool hasStat) => new(
+            ((GetChildrenRequest)read).Path == "/a" ? [.. Enumerable.Range(0, children).Select(i => $"{i}")] : [],
+            hasStat ? new Stat { Czxid = new Zxid(1) } : default);
+    }
+
     private static MultiResponse Listing(params string[][] children) => new(
         [.. children.Select(names => new OperationResult(
             OpCode.GetChildren2, ErrorCode.Ok, new GetChildrenResponse(names, new Stat { Czxid = new Zxid(1) })))]);

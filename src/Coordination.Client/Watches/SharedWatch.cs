@@ -20,6 +20,7 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
     private bool _isClosed;
     private int _repeatedCount;
     private long _replayCount;
+    private EventsOfChange? _live; // Of the watermark. Null unless it happened while other watches were armed again.
 
     public ZPath Path { get; } = path;
 
@@ -163,13 +164,6 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
         _isClosed = true;
     }
 
-    /// <summary>The replay has ended, and reached up to a change.</summary>
-    public void EndReplay(Zxid zxid)
-    {
-        CloseAt(zxid);
-        NoteReplayed(zxid);
-    }
-
     /// <summary>Everything up to a change was replayed: the next replay begins behind it.</summary>
     public void NoteReplayed(Zxid zxid)
     {
@@ -183,6 +177,7 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
         _watermark = ReplayedTo = Zxid.None;
         _isClosed = false;
         _told.Clear();
+        _held.Clear();
     }
 
     /// <summary>
@@ -198,7 +193,8 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
         BeginReplay();
     }
 
-    /// <summary>Notes an event from the server. Returns false if it was told before.</summary>
+    /// <summary>Notes an event from the server. Returns false if it was told before, or if the watch owes a
+    /// difference that stands for it.</summary>
     /// <param name="change">What happened.</param>
     /// <param name="mayRepeat">Whether a replay for another watch may come at any moment.</param>
     /// <param name="replayCount">How many replays have ended, for any watch: another may have begun since.</param>
@@ -215,6 +211,7 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
             _isClosed = false;
             _told.Clear();
             _repeatedCount = 0;
+            _live = null;
         }
         else if (zxid < _watermark || _isClosed)
         {
@@ -222,9 +219,9 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
             return false;
         }
 
+        if (mayRepeat && Arming == WatchArming.Armed && !IsNew(change, zxid))
+            return false;
         (WatchEventType, ZPath) told = (change.Type, change.Path);
-        if (mayRepeat && _told.Count == 1 && _told[0] == told)
-            BeginReplay();
         bool isRepeated = _repeatedCount < _told.Count && _told[_repeatedCount] == told;
         if (!isRepeated)
             _told.Insert(_repeatedCount, told);
@@ -232,6 +229,28 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
         return !isRepeated;
     }
 
-    // A replay begins, for this watch or for another one that covers the same znodes. It may repeat events.
-    private void BeginReplay() => _repeatedCount = 0;
+    // A replay for another watch has only events that this one has had. If it is unknown whether one has begun, the
+    // client reads the difference.
+    private bool IsNew(WatchEvent change, Zxid zxid)
+    {
+        Novelty novelty = (_live ??= new()).Add(change);
+        if (novelty == Novelty.New)
+            return true;
+        _isClosed = true;
+        if (novelty == Novelty.Doubtful)
+        {
+            Owe(new Zxid(zxid.Value - 1));
+            MissedMore |= IsHolding;
+        }
+
+        return false;
+    }
+
+    // A replay begins, for this watch or for another one that covers the same znodes. It may repeat events. An armed
+    // watch has had all of them.
+    private void BeginReplay()
+    {
+        _repeatedCount = 0;
+        _isClosed |= Arming == WatchArming.Armed;
+    }
 }

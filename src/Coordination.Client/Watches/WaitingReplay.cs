@@ -9,12 +9,22 @@ namespace Coordination.Watches;
 internal sealed class WaitingReplay(Zxid after)
 {
     private readonly List<HeldEvent> _events = [];
+    private long _replayCount;
 
-    /// <summary>Whether more events came than are kept. Then the client has to read the difference.</summary>
+    /// <summary>
+    /// Whether more events came than are kept, or <see cref="Take"/> cannot tell where the replay begins. Then the
+    /// client has to read the difference.
+    /// </summary>
     public bool IsIncomplete { get; private set; }
 
-    public void Add(WatchEvent change, long number)
+    /// <param name="change">What happened.</param>
+    /// <param name="number">See <see cref="HeldEvent"/>.</param>
+    /// <param name="replayCount">How many replays have ended. What came before the last one is not this replay.</param>
+    public void Add(WatchEvent change, long number, long replayCount = 0)
     {
+        if (_replayCount != replayCount)
+            _events.Clear();
+        _replayCount = replayCount;
         if (change.Zxid <= after)
             return; // It was told when it happened.
         IsIncomplete |= _events.Count == WatchOptions.DefaultBufferedEvents;
@@ -40,10 +50,17 @@ internal sealed class WaitingReplay(Zxid after)
         int again = end - 1;
         while (again > begin && !IsToldAgain(begin, again, end))
             again--;
+        IsIncomplete |= again > begin && MayBeOneTransaction(begin, end);
         return _events[Math.Max(begin, again)..];
     }
 
     private Zxid? ZxidAt(int index) => _events[index].Change.Zxid;
+
+    private bool MayBeOneTransaction(int begin, int end)
+    {
+        var events = new EventsOfChange();
+        return _events[begin..end].TrueForAll(held => events.Add(held.Change) != Novelty.Repeated);
+    }
 
     // Whether the events before a place are repeated after it, in the same order.
     private bool IsToldAgain(int begin, int again, int end)

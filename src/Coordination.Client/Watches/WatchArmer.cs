@@ -30,6 +30,9 @@ internal sealed partial class WatchArmer(
     /// </summary>
     public bool IsRearming => _rearmings > 0;
 
+    /// <summary>Whether a replay may come at any moment.</summary>
+    public bool MayReplay => IsRearming && _foreign is null;
+
     /// <summary>
     /// How many replays have ended while others were due. After each, events that a watch has been told may come again.
     /// </summary>
@@ -199,18 +202,24 @@ internal sealed partial class WatchArmer(
             Log.ReplayIncomplete(core.Logger, rearming.Watches.Count, rearming.Request.RelativeZxid);
         foreach (SharedWatch watch in rearming.Watches)
         {
-            watch.Arming = WatchArming.Armed;
             WaitingReplay? waiting = watch.Waiting;
             watch.Waiting = null;
+            List<HeldEvent> replay = waiting?.Take() ?? [];
             bool isTold = isComplete && waiting is not { IsIncomplete: true };
-            if (isTold && waiting is not null)
-                hub.TellReplay(watch, waiting);
             if (isTold)
-                watch.EndReplay(answer.Zxid);
+                hub.TellReplay(watch, replay);
+            watch.Arming = WatchArming.Armed; // Its own replay was told whole, also if it has an event twice.
+            if (isTold)
+                watch.NoteReplayed(answer.Zxid);
             else
                 watch.Owe(rearming.Request.RelativeZxid);
+            watch.CloseAt(answer.Zxid); // A later replay for another watch must not tell what the difference covers.
             watch.MissedMore |= watch.IsHolding;
             Settle(watch, answer.Zxid);
+
+            // Since the refusal, reads at this path have relied on a watch that the server did not have.
+            if (_foreign is not null && rearming.Attempt > 0)
+                Send(Rearming.Plan(_position, [], oneShots.At(watch.Path), pipe.MaxArmingBytes));
         }
     }
 

@@ -200,9 +200,9 @@ internal sealed class WatchHub
     }
 
     /// <summary>The answer has come that ends a watch's replay: tells the streams what was replayed.</summary>
-    public void TellReplay(SharedWatch watch, WaitingReplay waiting)
+    public void TellReplay(SharedWatch watch, List<HeldEvent> replay)
     {
-        foreach (HeldEvent held in waiting.Take())
+        foreach (HeldEvent held in replay)
             Receive(watch, held, See(held.Change, _core.StateInside));
     }
 
@@ -274,15 +274,20 @@ internal sealed class WatchHub
     private void Receive(SharedWatch watch, WatchEvent change, WatchEvent seen)
     {
         if (watch.Waiting is { } waiting)
-            waiting.Add(change, EventCount);
+            waiting.Add(change, EventCount, _armer.ReplayCount);
         else
             Receive(watch, new HeldEvent(change, EventCount), seen);
     }
 
     private void Receive(SharedWatch watch, in HeldEvent held, WatchEvent seen)
     {
-        if (!watch.Admit(held.Change, mayRepeat: _armer.IsRearming, _armer.ReplayCount))
+        if (!watch.Admit(held.Change, _armer.MayReplay, _armer.ReplayCount))
+        {
+            if (watch.OwesDifference)
+                _armer.Settle(watch);
             return;
+        }
+
         if (watch.IsHolding)
             watch.Hold(held.Change, held.Number);
         else

@@ -301,6 +301,26 @@ public sealed class OneShotTests
         Assert.Equal((ErrorCode.ThrottledOp, "/a"), (refused.Code, refused.Path?.Value));
     }
 
+    /// <summary>Apache ZooKeeper keeps one watch for each path, so the read itself has armed none.</summary>
+    [Fact]
+    public void A_watch_that_has_relied_on_a_throttled_stream_is_asked_for()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected(remembersAnswers: false);
+        WatchStreamTests.Armed(scripted, "/a");
+        ScriptedConnection server = scripted.Reconnect();
+        scripted.Accept(remembersAnswers: false);
+        server.AnswerLast<SetWatchesRequest>(20, null, ErrorCode.ThrottledOp);
+        using var watch = new OneShotWatch(scripted.Clock);
+        _ = scripted.Client.GetAsync("/a", new ReadOptions { Watch = watch });
+        server.AnswerLast<GetDataRequest>(20, Data);
+
+        scripted.Clock.PassMs(1_000);
+        server.AnswerLast<SetWatchesRequest>(21, new SetWatchesResponse(IsComplete: false));
+
+        var asked = (SetWatchesRequest)server.SentOf<SetWatchesRequest>().Last().Body;
+        Assert.Equal((20, "/a"), (asked.RelativeZxid.Value, Assert.Single(asked.DataWatches).Value));
+    }
+
     [Fact]
     public void A_watch_armed_behind_a_rearming_is_not_fired_by_what_it_had_seen()
     {

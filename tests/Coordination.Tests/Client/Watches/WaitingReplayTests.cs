@@ -22,6 +22,33 @@ public sealed class WaitingReplayTests
             ' ', waiting.Take().Select(held => $"{held.Change.Zxid!.Value.Value}{held.Change.Path.Value[1..]}")));
     }
 
+    [Theory]
+    [InlineData(WatchEventType.NodeChildrenChanged, WatchEventType.NodeChildrenChanged)]
+    [InlineData(WatchEventType.NodeCreated, WatchEventType.NodeDeleted, WatchEventType.NodeCreated)]
+    public void A_beginning_that_may_belong_to_the_same_transaction_is_not_cut_off(params WatchEventType[] types)
+    {
+        var waiting = new WaitingReplay(after: new Zxid(2));
+        foreach (WatchEventType type in types)
+            waiting.Add(new WatchEvent(type, "/a", new Zxid(5)), 1);
+
+        waiting.Take();
+
+        Assert.True(waiting.IsIncomplete);
+    }
+
+    [Fact]
+    public void What_came_before_the_answer_for_another_watch_is_not_the_replay()
+    {
+        var waiting = new WaitingReplay(after: new Zxid(2));
+        var set = new WatchEvent(WatchEventType.NodeDataChanged, "/a", new Zxid(5));
+        waiting.Add(set, 1, replayCount: 0);
+        waiting.Add(set, 2, replayCount: 0);
+        waiting.Add(set, 3, replayCount: 1);
+
+        Assert.Equal(3, Assert.Single(waiting.Take()).Number);
+        Assert.False(waiting.IsIncomplete);
+    }
+
     [Fact]
     public void More_than_is_kept_is_said_to_be_incomplete()
     {

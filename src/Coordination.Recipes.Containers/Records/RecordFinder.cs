@@ -7,10 +7,7 @@ namespace Coordination.Recipes.Containers.Records;
 /// <summary>Finds the records of one host that earlier agents have left in the tree.</summary>
 internal sealed class RecordFinder(ICoordinationClient client, ContainerPaths paths, string host)
 {
-    public ValueTask<IReadOnlyList<ZNode>> FindAsync(CancellationToken cancellationToken) =>
-        RepeatedCall.UntilAnsweredAsync(client, ReadAsync, PassingRefusal.Is, cancellationToken);
-
-    private async ValueTask<IReadOnlyList<ZNode>> ReadAsync(CancellationToken cancellationToken)
+    public async ValueTask<IReadOnlyList<ZNode>> FindAsync(CancellationToken cancellationToken)
     {
         List<ZPath> parents = await ListAllAsync([paths.Tenants], static _ => true, cancellationToken)
             .ConfigureAwait(false);
@@ -37,7 +34,8 @@ internal sealed class RecordFinder(ICoordinationClient client, ContainerPaths pa
     {
         try
         {
-            ZChildren children = await client.GetChildrenAsync(parent, cancellationToken).ConfigureAwait(false);
+            ZChildren children = await AskAsync(token => client.GetChildrenAsync(parent, token), cancellationToken)
+                .ConfigureAwait(false);
             return [.. children.Names.Where(isMeant).Select(name => parent / name)];
         }
         catch (RequestRejectedException none) when (none.Code is ErrorCode.NoNode or ErrorCode.NoAuth)
@@ -50,11 +48,15 @@ internal sealed class RecordFinder(ICoordinationClient client, ContainerPaths pa
     {
         try
         {
-            return await client.TryGetAsync(path, cancellationToken).ConfigureAwait(false);
+            return await AskAsync(token => client.TryGetAsync(path, token), cancellationToken).ConfigureAwait(false);
         }
         catch (RequestRejectedException hidden) when (hidden.Code == ErrorCode.NoAuth)
         {
             return null;
         }
     }
+
+    // Each read is repeated by itself: a busy server refuses one of many nearly always.
+    private ValueTask<T> AskAsync<T>(Func<CancellationToken, ValueTask<T>> read, CancellationToken cancellationToken) =>
+        RepeatedCall.UntilAnsweredAsync(client, read, PassingRefusal.Is, cancellationToken);
 }

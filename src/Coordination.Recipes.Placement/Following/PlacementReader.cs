@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using Coordination.Recipes.Internal;
+using Coordination.Recipes.WaitingLine;
 using Coordination.Requests;
 
 namespace Coordination.Recipes.Placement;
@@ -59,8 +61,11 @@ internal sealed class PlacementReader(ICoordinationClient client, PlacementPaths
                 .. some.Select(device => (IRequest)new GetDataRequest(paths.DeviceOf(device))),
                 .. some.Select(device => (IRequest)new GetDataRequest(paths.UpOf(device))),
             ];
-            IReadOnlyList<OperationResult> results =
-                await client.ReadManyAsync(reads, null, cancellationToken).ConfigureAwait(false);
+
+            // Each batch is repeated by itself: a busy server refuses one of many nearly always.
+            IReadOnlyList<OperationResult> results = await RepeatedCall.UntilAnsweredAsync(
+                client, token => client.ReadManyAsync(reads, null, token), PassingRefusal.Is, cancellationToken)
+                .ConfigureAwait(false);
             for (int i = 0; i < some.Length; i++)
             {
                 DeviceView view = ViewOf(some[i], results[i], results[some.Length + i]);

@@ -1,4 +1,6 @@
 using Coordination.Recipes.Election;
+using Coordination.Recipes.Internal;
+using Coordination.Recipes.WaitingLine;
 using Coordination.Work;
 
 namespace Coordination.Recipes.VirtualIp.Ownership;
@@ -68,17 +70,26 @@ internal sealed class TreeTerm(ICoordinationClient client, LeaderElection electi
     {
         try
         {
-            await foreach (WatchEvent _ in client.WatchAsync(election.Path, options: null, ends).ConfigureAwait(false))
-            {
-                Volatile.Write(ref _rival, await FindRivalAsync(ends).ConfigureAwait(false));
-                Judge();
-            }
+            // A busy server may refuse the watch.
+            await RepeatedCall.UntilAnsweredAsync(client, FollowRivalsAsync, PassingRefusal.IsOfLook, ends)
+                .ConfigureAwait(false);
         }
         catch (Exception over) when (
             over is OperationCanceledException or ObjectDisposedException or RequestRejectedException)
         {
             // The term has ended, or this process may not see the other candidates.
         }
+    }
+
+    private async ValueTask<bool> FollowRivalsAsync(CancellationToken ends)
+    {
+        await foreach (WatchEvent _ in client.WatchAsync(election.Path, options: null, ends).ConfigureAwait(false))
+        {
+            Volatile.Write(ref _rival, await FindRivalAsync(ends).ConfigureAwait(false));
+            Judge();
+        }
+
+        return true;
     }
 
     /// <summary>The greatest priority of the other candidates; 0 if there is none.</summary>

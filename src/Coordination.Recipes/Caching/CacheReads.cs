@@ -1,5 +1,6 @@
 using Coordination.Internal;
 using Coordination.Recipes.Internal;
+using Coordination.Recipes.WaitingLine;
 using Coordination.Requests;
 
 namespace Coordination.Recipes.Caching;
@@ -15,25 +16,28 @@ internal sealed class CacheReads(
     private const int MostBytesOpen = 16 << 20;
     private const int FirstRoom = 2;
 
+    // About five seconds. After them the cache reports its failure.
+    private const int MostThrottledInRow = 20;
+
     private readonly CancellationTokenSource _stop =
         CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-    private readonly Queue<Task<CacheBatch.Answer>> _open = new();
+    private readonly Queue<(CacheBatch Batch, Task<CacheBatch.Answer> Answer)> _open = new();
 
     public int Count => _open.Count;
 
     /// <summary>
     /// How many batches may be on their way. The size of an answer is not known before it comes. So this number grows
-    /// by one with each answer while it is used up, and falls at once after a large answer.
+    /// by one with each answer while it is used up, and falls at once after a large answer or a refusal.
     /// </summary>
     public int Room { get; private set; } = FirstRoom;
 
     public void Ask(CacheBatch batch) => _open.Enqueue(
-        RepeatedCall.AcrossSessionsAsync(client, token => ReadAsync(batch, token), _stop.Token).AsTask());
+        (batch, RepeatedCall.AcrossSessionsAsync(client, token => ReadAsync(batch, token), _stop.Token).AsTask()));
 
     /// <summary>Waits for the answer to the oldest batch.</summary>
     public async ValueTask<CacheBatch.Answer> NextAsync()
     {
-        CacheBatch.Answer answer = await _open.Dequeue().ConfigureAwait(false);
+        CacheBatch.Answer answer = await TakeAsync().ConfigureAwait(false);
         long bytes = 1;
         foreach (OperationResult result in answer.Results)
             bytes += (result.Body as GetDataResponse)?.Data.Length ?? 0;
@@ -45,9 +49,38 @@ internal sealed class CacheReads(
     public async ValueTask DisposeAsync()
     {
         _stop.Cancel();
-        while (_open.TryDequeue(out Task<CacheBatch.Answer>? open))
-            await ((Task)open).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await DropAllAsync().ConfigureAwait(false);
         _stop.Dispose();
+    }
+
+    // A busy server refuses one batch of a large tree nearly always. The later batches are asked for again too, as no
+    // answer may be older than the one before it.
+    private async ValueTask<CacheBatch.Answer> TakeAsync()
+    {
+        for (int throttled = 0; ; throttled++)
+        {
+            try
+            {
+                CacheBatch.Answer answer = await _open.Peek().Answer.ConfigureAwait(false);
+                _open.Dequeue();
+                return answer;
+            }
+            catch (RequestRejectedException busy) when (
+                busy.Code == ErrorCode.ThrottledOp && throttled < MostThrottledInRow)
+            {
+                CacheBatch[] again = [.. _open.Select(static open => open.Batch)];
+                await DropAllAsync().ConfigureAwait(false);
+                await PassingRefusal.PassAsync(client, _stop.Token).ConfigureAwait(false);
+                Array.ForEach(again, Ask);
+                Room = 1;
+            }
+        }
+    }
+
+    private async ValueTask DropAllAsync()
+    {
+        while (_open.TryDequeue(out (CacheBatch Batch, Task<CacheBatch.Answer> Answer) open))
+            await ((Task)open.Answer).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async ValueTask<CacheBatch.Answer> ReadAsync(CacheBatch batch, CancellationToken stop)

@@ -147,22 +147,30 @@ public sealed class MultiLock
     // older state than it has seen, so a znode that exists here existed when the last lock was granted.
     private async ValueTask<bool> StandAsync(List<LockLease> held, CancellationToken cancellationToken)
     {
+        try
+        {
+            Task<bool>[] looks =
+            [
+                .. held.SkipLast(1).SelectMany(static lease => lease.Grant.Contender.Paths)
+                    .Select(path => StandsAsync(path, cancellationToken)),
+            ];
+            bool[] stand = await Task.WhenAll(looks).ConfigureAwait(false);
+            return !stand.Contains(false) && held.TrueForAll(static lease => lease.IsHeld);
+        }
+        catch (SessionExpiredException)
+        {
+            return false;
+        }
+    }
+
+    private async Task<bool> StandsAsync(ZPath path, CancellationToken cancellationToken)
+    {
         while (true)
         {
             try
             {
-                Task<Stat?>[] looks =
-                [
-                    .. held.SkipLast(1).SelectMany(static lease => lease.Grant.Contender.Paths).Select(
-                        path => _client.ExistsAsync(path, options: null, cancellationToken).AsTask()),
-                ];
-                Stat?[] stats = await Task.WhenAll(looks).ConfigureAwait(false);
-                return Array.TrueForAll(stats, static stat => stat is not null)
-                    && held.TrueForAll(static lease => lease.IsHeld);
-            }
-            catch (SessionExpiredException)
-            {
-                return false;
+                return await _client.ExistsAsync(path, options: null, cancellationToken).ConfigureAwait(false)
+                    is not null;
             }
             catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
             {

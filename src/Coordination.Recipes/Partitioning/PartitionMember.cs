@@ -169,7 +169,25 @@ internal sealed partial class PartitionMember(
             .. shards.Select(shard => _line.EnterAsync(
                 ContenderNames.Curator(client, PartitionName.Label(shard)), options.Id, stop).AsTask()),
         ];
-        List<(int Shard, Contender Mine)> entered = await EnteredAsync(shards, entering).ConfigureAwait(false);
+        Task all = Task.WhenAll(entering);
+        await all.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        // A line that cannot be entered costs no other shard. A busy server refuses one of many nearly always.
+        var entered = new List<(int Shard, Contender Mine)>();
+        for (int i = 0; i < shards.Length; i++)
+        {
+            if (entering[i].IsCompletedSuccessfully)
+                entered.Add((shards[i], await entering[i].ConfigureAwait(false)));
+        }
+
+        if (entered.Count > 0)
+            await BeginFirstAsync(entered, stop).ConfigureAwait(false);
+        await all.ConfigureAwait(false);
+    }
+
+    /// <summary>Begins the work on each shard in whose line the member is the first, and leaves the others.</summary>
+    private async ValueTask BeginFirstAsync(List<(int Shard, Contender Mine)> entered, CancellationToken stop)
+    {
         try
         {
             // It is read after the member has entered all lines, so that it shows all who came before.
@@ -194,29 +212,6 @@ internal sealed partial class PartitionMember(
         {
             foreach ((int _, Contender mine) in entered)
                 _line.Abandon(mine);
-        }
-    }
-
-    // If the member cannot enter one line, it leaves the others.
-    private async ValueTask<List<(int Shard, Contender Mine)>> EnteredAsync(int[] shards, Task<Contender>[] entering)
-    {
-        var entered = new List<(int Shard, Contender Mine)>();
-        try
-        {
-            for (int i = 0; i < shards.Length; i++)
-                entered.Add((shards[i], await entering[i].ConfigureAwait(false)));
-            return entered;
-        }
-        catch
-        {
-            foreach (Task<Contender> one in entering)
-            {
-                await ((Task)one).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                if (one.IsCompletedSuccessfully)
-                    _line.Abandon(await one.ConfigureAwait(false));
-            }
-
-            throw;
         }
     }
 

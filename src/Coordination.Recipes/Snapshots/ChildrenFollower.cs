@@ -94,8 +94,11 @@ internal static class ChildrenFollower
         foreach (string[] batch in names.Chunk(ReadBatch.Size))
         {
             IRequest[] reads = [.. batch.Select(name => (IRequest)new GetDataRequest(parent / name))];
-            IReadOnlyList<OperationResult> results =
-                await client.ReadInPartsAsync(reads, options: null, cancellationToken).ConfigureAwait(false);
+
+            // Each batch is repeated by itself: a busy server refuses one of many nearly always.
+            IReadOnlyList<OperationResult> results = await RepeatedCall.UntilAnsweredAsync(
+                client, token => client.ReadInPartsAsync(reads, options: null, token), PassingRefusal.IsOfLook,
+                cancellationToken).ConfigureAwait(false);
             for (int i = 0; i < batch.Length; i++)
             {
                 // A child that this process has no right to read is left out, like one that is not there.

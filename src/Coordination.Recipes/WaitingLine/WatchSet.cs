@@ -113,7 +113,14 @@ internal sealed class WatchSet(ICoordinationClient client) : IDisposable
                 return null;
         }
 
-        return await fired.ConfigureAwait(false);
+        try
+        {
+            return await fired.ConfigureAwait(false);
+        }
+        catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
+        {
+            return null; // A busy server has not armed the watch again after a reconnect. The next look does.
+        }
     }
 
     private async ValueTask<bool> IsAnyGoneAsync(

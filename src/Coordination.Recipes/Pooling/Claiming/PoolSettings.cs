@@ -80,21 +80,28 @@ internal static class PoolSettings
         using var end = CancellationTokenSource.CreateLinkedTokenSource(over, stop);
         try
         {
-            await foreach (WatchEvent _ in client.WatchAsync(drain, options: null, end.Token).ConfigureAwait(false))
-            {
-                Stat? closed = await RepeatedCall.UntilAnsweredAsync(
-                    client, token => client.ExistsAsync(drain, options: null, token), PassingRefusal.IsOfLook,
-                    end.Token).ConfigureAwait(false);
-                if (closed is not null)
-                    slice.RequestLeave();
-                if (closed is not null || !slice.IsHeld)
-                    return;
-            }
+            await RepeatedCall.UntilAnsweredAsync(client, WatchAsync, PassingRefusal.IsOfLook, end.Token)
+                .ConfigureAwait(false);
         }
         catch (Exception ended) when (ended is OperationCanceledException or ObjectDisposedException
             or CoordinationException)
         {
             // The slice is over, the pool was disposed, or the client may not look.
+        }
+
+        // A busy server may refuse the watch too. The first event of the next one leads to a look.
+        async ValueTask<bool> WatchAsync(CancellationToken token)
+        {
+            await foreach (WatchEvent _ in client.WatchAsync(drain, options: null, token).ConfigureAwait(false))
+            {
+                Stat? closed = await client.ExistsAsync(drain, options: null, token).ConfigureAwait(false);
+                if (closed is not null)
+                    slice.RequestLeave();
+                if (closed is not null || !slice.IsHeld)
+                    break;
+            }
+
+            return true;
         }
     }
 

@@ -250,6 +250,21 @@ public sealed class ResourcePoolTests : PoolFixture
     }
 
     [Fact]
+    public void A_holder_is_asked_to_leave_although_the_server_has_refused_its_watch()
+    {
+        Offer("h", 4);
+        var server = new ObstructedTransport(World.Ensemble.Transport);
+        Slice? slice = TryClaim(World.ConnectOver(server).ResourcePool(Path), BuiltPool.Request("a", 1)).Slice;
+        server.Refuses = static request => request is AddWatchRequest ? ErrorCode.ThrottledOp : null;
+        CancellationToken leave = Assert.IsType<Slice>(slice).LeaveRequested;
+        Pass();
+        server.Refuses = null;
+        _ = Pool.DrainAsync("h").AsTask();
+        PassSeconds(1);
+        Assert.True(leave.IsCancellationRequested);
+    }
+
+    [Fact]
     public void A_host_out_of_service_gets_no_slice_and_asks_its_holders_to_leave()
     {
         Offer("h", 4);

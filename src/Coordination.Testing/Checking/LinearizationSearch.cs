@@ -18,6 +18,7 @@ internal sealed class LinearizationSearch<TState>
 {
     private readonly SequentialModel<TState> _model;
     private readonly Func<TState, TState, bool> _isPossible;
+    private readonly Func<TState, TState, bool> _isPossibleIfAnswered;
     private readonly HistoryOperation[] _answered;
     private readonly HistoryOperation[] _open;
     private readonly PlacedSet _placedAnswered;
@@ -34,6 +35,7 @@ internal sealed class LinearizationSearch<TState>
         _model = model;
         _deepestState = model.Initial;
         _isPossible = model.Possibilities(operations);
+        _isPossibleIfAnswered = model.PossibilitiesOfAnswered(operations);
         _answered = [.. operations.Where(o => o.Status == OperationStatus.Answered).OrderBy(o => o.InvokedIndex)];
         _open = [.. operations.Where(o => o.Status == OperationStatus.Open).OrderBy(o => o.InvokedIndex)];
         _placedAnswered = new PlacedSet(_answered.Length);
@@ -112,7 +114,7 @@ internal sealed class LinearizationSearch<TState>
             if (_placedAnswered.Contains(i))
                 continue;
             bound = Math.Min(bound, _answered[i].AnsweredIndex);
-            if (_model.TryStep(state, _answered[i], out TState next))
+            if (_model.TryStep(state, _answered[i], out TState next) && _isPossibleIfAnswered(state, next))
                 steps.Add(new Step(i, next));
         }
 

@@ -39,26 +39,11 @@ internal sealed class RegisterModel : SequentialModel<ZnodeState>
         return code == operation.Code && (code != ErrorCode.Ok || Agrees(operation.Output, ref next));
     }
 
-    // An open write cannot have made a version that an answered write made, nor one at which a read saw another value.
     protected internal override Func<ZnodeState, ZnodeState, bool> Possibilities(
-        IReadOnlyList<HistoryOperation> operations)
-    {
-        var written = new HashSet<(Zxid, int)>();
-        var seen = new Dictionary<(Zxid, int), ReadOnlyMemory<byte>>();
-        foreach (HistoryOperation operation in operations)
-        {
-            if (operation.Output is SetDataResponse set)
-                written.Add((set.Stat.Czxid, set.Stat.Version));
-            if (operation.Output is GetDataResponse get)
-                seen[(get.Stat.Czxid, get.Stat.Version)] = get.Data;
-        }
+        IReadOnlyList<HistoryOperation> operations) => new SeenVersions(operations).AllowsOpen;
 
-        return (_, after) =>
-            !after.Exists || after.Czxid == Zxid.None
-            || (!written.Contains((after.Czxid, after.Version))
-                && (!seen.TryGetValue((after.Czxid, after.Version), out ReadOnlyMemory<byte> data)
-                    || data.Span.SequenceEqual(after.Data.Span)));
-    }
+    internal override Func<ZnodeState, ZnodeState, bool> PossibilitiesOfAnswered(
+        IReadOnlyList<HistoryOperation> operations) => new SeenVersions(operations).Allows;
 
     private static bool IsAbout(HistoryOperation operation, params ReadOnlySpan<ErrorCode> codes) =>
         operation.Code == ErrorCode.Ok || codes.Contains(operation.Code);

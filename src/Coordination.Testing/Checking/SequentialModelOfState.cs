@@ -29,4 +29,8 @@ public abstract class SequentialModel<TState> : SequentialModel
     /// <inheritdoc />
     public sealed override string? FindFault(IReadOnlyList<HistoryOperation> operations) =>
         new LinearizationSearch<TState>(this, operations).FindFault();
+
+    /// <summary>The same for the steps of answered operations.</summary>
+    internal virtual Func<TState, TState, bool> PossibilitiesOfAnswered(IReadOnlyList<HistoryOperation> operations) =>
+        static (_, _) => true;
 }

@@ -81,6 +81,25 @@ public sealed class LinearizabilityTests
         Assert.Null(Models.Register.FindFault(history.Operations.Where(Models.Register.Covers).ToArray()));
     }
 
+    /// <summary>If the deletion is tried first, any of the lost writes might seem to repair that.</summary>
+    [Fact]
+    public void A_deletion_beside_a_set_is_judged_without_trying_all_lost_writes()
+    {
+        var history = new History(TimeProvider.System);
+        var create = new CreateRequest("/x", default, Acl.Open, CreateMode.Persistent);
+        history.Invoke("a", "/x", create).Answer(new CreateResponse("/x", Stat(1, 0)));
+        history.Invoke("lost", "/x", create).MayHaveHappened();
+        for (byte value = 0; value < 40; value++)
+            history.Invoke("lost", "/x", new SetDataRequest("/x", new[] { value }, -1)).MayHaveHappened();
+        HistoryOperation delete = history.Invoke("a", "/x", new DeleteRequest("/x", -1));
+        history.Invoke("b", "/x", new SetDataRequest("/x", "b"u8.ToArray(), -1))
+            .Answer(new SetDataResponse(Stat(1, 1)));
+        delete.Answer(EmptyResponse.Instance);
+        history.Invoke("a", "/x", new ExistsRequest("/x")).Refuse(ErrorCode.NoNode);
+
+        Assert.Null(Models.Register.FindFault(history.Operations));
+    }
+
     private static int Compare<TState>(SequentialModel<TState> model, Action<SeededRandom, History> draw, int cases)
         where TState : IEquatable<TState>
     {

@@ -11,16 +11,17 @@ namespace Coordination.Testing;
 /// First: if an answered operation leaves the present state as it is, it is placed at once and never reconsidered.
 /// Every order that continues from here stays valid when that operation moves to the front. Second: an open operation,
 /// which has an unknown outcome, is placed only if it changes something and the model does not rule it out. It need not
-/// be placed at all, and answered operations are tried first.
+/// be placed at all, and answered operations are tried first. Of open operations that no answer tells apart, only the
+/// oldest is tried. It may be placed wherever the others may.
 /// </remarks>
 internal sealed class LinearizationSearch<TState>
     where TState : IEquatable<TState>
 {
     private readonly SequentialModel<TState> _model;
     private readonly Func<TState, TState, bool> _isPossible;
-    private readonly Func<TState, TState, bool> _isPossibleIfAnswered;
     private readonly HistoryOperation[] _answered;
     private readonly HistoryOperation[] _open;
+    private readonly int[] _olderAlike; // For each open operation the index of the last one like it; -1 for none.
     private readonly PlacedSet _placedAnswered;
     private readonly PlacedSet _placedOpen;
     private readonly HashSet<Configuration> _entered = [];
@@ -35,9 +36,9 @@ internal sealed class LinearizationSearch<TState>
         _model = model;
         _deepestState = model.Initial;
         _isPossible = model.Possibilities(operations);
-        _isPossibleIfAnswered = model.PossibilitiesOfAnswered(operations);
         _answered = [.. operations.Where(o => o.Status == OperationStatus.Answered).OrderBy(o => o.InvokedIndex)];
         _open = [.. operations.Where(o => o.Status == OperationStatus.Open).OrderBy(o => o.InvokedIndex)];
+        _olderAlike = FindOlderAlike(_open, model.Likenesses(operations));
         _placedAnswered = new PlacedSet(_answered.Length);
         _placedOpen = new PlacedSet(_open.Length);
     }
@@ -67,6 +68,20 @@ internal sealed class LinearizationSearch<TState>
         return $"the longest order found places {_deepest} of {_answered.Length} answered operations; "
             + $"then none of these fits: "
             + $"{string.Join("; ", (IEnumerable<HistoryOperation>)_deepestMissing)}; in the state {_deepestState}.";
+    }
+
+    private static int[] FindOlderAlike(HistoryOperation[] open, Func<HistoryOperation, object?> likenessOf)
+    {
+        var last = new Dictionary<object, int>();
+        int[] older = new int[open.Length];
+        for (int i = 0; i < open.Length; i++)
+        {
+            object likeness = likenessOf(open[i]) ?? open[i];
+            older[i] = last.GetValueOrDefault(likeness, -1);
+            last[likeness] = i;
+        }
+
+        return older;
     }
 
     // Places the operations that can be placed at once. Returns true when all answered ones are placed. Otherwise
@@ -114,14 +129,15 @@ internal sealed class LinearizationSearch<TState>
             if (_placedAnswered.Contains(i))
                 continue;
             bound = Math.Min(bound, _answered[i].AnsweredIndex);
-            if (_model.TryStep(state, _answered[i], out TState next) && _isPossibleIfAnswered(state, next))
+            if (_model.TryStep(state, _answered[i], out TState next))
                 steps.Add(new Step(i, next));
         }
 
         for (int i = _placedOpen.FirstMissing; i < _open.Length && _open[i].InvokedIndex < bound; i++)
         {
-            if (!_placedOpen.Contains(i) && _model.TryStep(state, _open[i], out TState next) && !next.Equals(state)
-                && _isPossible(state, next))
+            if (_placedOpen.Contains(i) || (_olderAlike[i] >= 0 && !_placedOpen.Contains(_olderAlike[i])))
+                continue;
+            if (_model.TryStep(state, _open[i], out TState next) && !next.Equals(state) && _isPossible(state, next))
                 steps.Add(new Step(~i, next));
         }
 

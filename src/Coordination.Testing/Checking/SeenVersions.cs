@@ -3,16 +3,19 @@ using Coordination.Requests;
 namespace Coordination.Testing;
 
 /// <summary>
-/// What the answers of a history show of one znode. It rules out steps of <see cref="RegisterModel"/> at once that
-/// would fail later. After such a step, the search would try every subset of the writes with unknown outcomes.
+/// What the answers of a history show of one znode. Without this knowledge, the search for a linearization would try
+/// every subset of the writes with unknown outcomes.
 /// </summary>
 internal sealed class SeenVersions
 {
     private readonly HashSet<(Zxid Czxid, int Version)> _written = [];
     private readonly Dictionary<(Zxid Czxid, int Version), ReadOnlyMemory<byte>> _read = [];
-    private readonly Dictionary<Zxid, int> _newest = [];
+    private readonly HashSet<ZnodeState> _readData = []; // As keys: they have nothing but the data.
 
-    // The versions at which reads have seen data that only one operation writes. The keys have nothing but the data.
+    // A transaction may create a znode, delete it, and create it again. Its czxid then stands for two znodes.
+    private readonly HashSet<Zxid> _shared = [];
+
+    // The versions at which reads have seen data that only one operation writes.
     private readonly Dictionary<ZnodeState, int> _versionsOfData = [];
 
     public SeenVersions(IReadOnlyList<HistoryOperation> operations)
@@ -20,37 +23,55 @@ internal sealed class SeenVersions
         var writers = operations.Select(DataOf).OfType<ZnodeState>().CountBy(static data => data).ToDictionary();
         foreach (HistoryOperation operation in operations)
         {
+            if (IsInDoubleCreation(operation))
+                _shared.Add(ZxidOf(operation));
             if (operation.Output is SetDataResponse set)
-                _written.Add(Note(set.Stat));
-            else if (operation.Output is ExistsResponse exists)
-                Note(exists.Stat);
+                _written.Add((set.Stat.Czxid, set.Stat.Version));
             if (operation.Output is not GetDataResponse get)
                 continue;
-            _read[Note(get.Stat)] = get.Data;
+            _read[(get.Stat.Czxid, get.Stat.Version)] = get.Data;
+            _readData.Add(KeyOf(get.Data));
             if (get.Stat != default && writers.GetValueOrDefault(KeyOf(get.Data)) == 1)
                 _versionsOfData[KeyOf(get.Data)] = get.Stat.Version;
         }
     }
 
-    /// <summary>No deletion comes before a version that somebody has seen.</summary>
-    public bool Allows(ZnodeState before, ZnodeState after) =>
-        after.Exists || before.Czxid == Zxid.None || before.Version >= _newest.GetValueOrDefault(before.Czxid);
-
     /// <summary>
     /// A write with an unknown outcome has not made a version that an answered write has made, nor one at which a read
     /// has seen other data. If a read has seen its data, it has made that version and no other.
     /// </summary>
-    public bool AllowsOpen(ZnodeState before, ZnodeState after)
+    public bool AllowsOpen(ZnodeState after)
     {
         if (!after.Exists)
-            return Allows(before, after);
+            return true;
         if (_versionsOfData.GetValueOrDefault(KeyOf(after.Data), after.Version) != after.Version)
             return false;
-        return after.Czxid == Zxid.None
+        return !IsOneZnode(after.Czxid)
             || (!_written.Contains((after.Czxid, after.Version))
                 && (!_read.TryGetValue((after.Czxid, after.Version), out ReadOnlyMemory<byte> data)
                     || data.Span.SequenceEqual(after.Data.Span)));
     }
+
+    /// <summary>Writes of data that nobody has read differ only in their kinds and their expected versions.</summary>
+    public object? LikenessOf(HistoryOperation write) => write.Input switch
+    {
+        DeleteRequest delete => (OpCode.Delete, delete.Version),
+        SetDataRequest set when !_readData.Contains(KeyOf(set.Data)) => (OpCode.SetData, set.Version),
+        CreateRequest create when !_readData.Contains(KeyOf(create.Data)) => OpCode.Create,
+        _ => null,
+    };
+
+    private bool IsOneZnode(Zxid czxid) => czxid != Zxid.None && !_shared.Contains(czxid);
+
+    private static bool IsInDoubleCreation(HistoryOperation operation) =>
+        operation.Transaction?.Count(other => other.Input is CreateRequest && other.Key == operation.Key) > 1;
+
+    private static Zxid ZxidOf(HistoryOperation write) => write.Output switch
+    {
+        CreateResponse created => created.Stat.Czxid,
+        SetDataResponse set => set.Stat.Mzxid,
+        _ => Zxid.None,
+    };
 
     private static ZnodeState KeyOf(ReadOnlyMemory<byte> data) => default(ZnodeState) with { Data = data };
 
@@ -60,10 +81,4 @@ internal sealed class SeenVersions
         SetDataRequest set => KeyOf(set.Data),
         _ => null,
     };
-
-    private (Zxid Czxid, int Version) Note(in Stat stat)
-    {
-        _newest[stat.Czxid] = Math.Max(stat.Version, _newest.GetValueOrDefault(stat.Czxid));
-        return (stat.Czxid, stat.Version);
-    }
 }

@@ -30,7 +30,10 @@ public abstract class SequentialModel<TState> : SequentialModel
     public sealed override string? FindFault(IReadOnlyList<HistoryOperation> operations) =>
         new LinearizationSearch<TState>(this, operations).FindFault();
 
-    /// <summary>The same for the steps of answered operations.</summary>
-    internal virtual Func<TState, TState, bool> PossibilitiesOfAnswered(IReadOnlyList<HistoryOperation> operations) =>
-        static (_, _) => true;
+    /// <summary>
+    /// Returns a key for each open operation; null for none. If two have equal keys, no answer shows which of them has
+    /// happened.
+    /// </summary>
+    internal virtual Func<HistoryOperation, object?> Likenesses(IReadOnlyList<HistoryOperation> operations) =>
+        static _ => null;
 }

@@ -24,7 +24,8 @@ internal sealed class StreamCompleteness
             // If one change concerns several children, such as the end of a session, the event may come once, or once
             // for each.
             if (change.Zxid > armed && Translate(change) is { } expected
-                && !IsSame(_expected.LastOrDefault(), expected))
+                && !(expected.Type == WatchEventType.NodeChildrenChanged
+                    && IsSame(_expected.LastOrDefault(), expected)))
                 _expected.Add(expected);
         }
     }

@@ -100,6 +100,43 @@ public sealed class LinearizabilityTests
         Assert.Null(Models.Register.FindFault(history.Operations));
     }
 
+    [Fact]
+    public void A_wrong_read_is_found_without_trying_all_lost_writes()
+    {
+        var history = new History(TimeProvider.System);
+        for (byte value = 0; value < 20; value++)
+        {
+            byte[] data = [value];
+            history.Invoke("lost", "/x", new CreateRequest("/x", data, Acl.Open, CreateMode.Persistent))
+                .MayHaveHappened();
+            history.Invoke("lost", "/x", new SetDataRequest("/x", data, -1)).MayHaveHappened();
+            history.Invoke("lost", "/x", new DeleteRequest("/x", -1)).MayHaveHappened();
+        }
+
+        history.Invoke("a", "/x", new GetDataRequest("/x"))
+            .Answer(new GetDataResponse("never written"u8.ToArray(), Stat(1, 0)));
+
+        Assert.NotNull(Models.Register.FindFault(history.Operations));
+    }
+
+    [Fact]
+    public void Two_znodes_of_one_transaction_have_the_same_czxid()
+    {
+        var history = new History(TimeProvider.System);
+        var create = new CreateRequest("/x", default, Acl.Open, CreateMode.Persistent);
+        object[] inputs = [create, new DeleteRequest("/x", -1), create];
+        HistoryOperation[] transaction = [.. inputs.Select(input => history.Invoke("a", "/x", input))];
+        foreach (HistoryOperation operation in transaction)
+        {
+            operation.Transaction = transaction;
+            operation.Answer(operation.Input is CreateRequest ? new CreateResponse("/x", Stat(1, 0)) : null);
+        }
+
+        history.Invoke("a", "/x", new SetDataRequest("/x", default, -1)).Answer(new SetDataResponse(Stat(1, 1)));
+
+        Assert.Null(Models.Register.FindFault(history.Operations));
+    }
+
     private static int Compare<TState>(SequentialModel<TState> model, Action<SeededRandom, History> draw, int cases)
         where TState : IEquatable<TState>
     {

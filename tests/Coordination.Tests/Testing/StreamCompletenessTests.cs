@@ -167,6 +167,20 @@ public sealed class StreamCompletenessTests
         Assert.Equal(yieldsCreation ? null : typeof(CheckFailedException), gap?.GetType());
     }
 
+    [Theory, InlineData(1, false), InlineData(2, true), InlineData(3, false)]
+    public void A_transaction_that_sets_a_znode_twice_has_two_events(int yielded, bool isRight)
+    {
+        var set = new Change(new Zxid(3), WatchEventType.NodeDataChanged, "/a");
+        ObservedStream stream = Begin();
+        stream.Add(Armed);
+        for (int i = 0; i < yielded; i++)
+            stream.Add(Seen(WatchEventType.NodeDataChanged, "/a", 3));
+
+        Exception? fault = Record.Exception(() => new StreamCompleteness(stream, [set, set]).Check(true));
+
+        Assert.Equal(isRight ? null : typeof(CheckFailedException), fault?.GetType());
+    }
+
     private static WatchEvent Seen(WatchEventType type, string path, long zxid) => new(type, path, new Zxid(zxid));
 
     // All of it had happened before the stream's reader took anything, or so much.

@@ -23,6 +23,10 @@ public sealed class ClientSimulationTests
             "Clients above a late log", 50, World.RunAboveLateLogAsync, World.Options, quickSeeds: 8);
 
     [Fact]
+    public Task Busy_clients_keep_every_promise() =>
+        Sweep.RunAsync("Busy clients", 10, World.RunWithBusyClientsAsync, World.Options, quickSeeds: 2);
+
+    [Fact]
     public async Task The_same_seed_gives_the_same_digest()
     {
         for (ulong seed = 1; seed <= (TestScale.Factor > 1 ? 5ul : 2); seed++)

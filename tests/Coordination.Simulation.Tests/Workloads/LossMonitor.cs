@@ -35,8 +35,9 @@ internal sealed class LossMonitor(SimulatedProcess process)
     /// <summary>Holds a znode by each session, and looks for that of the one before.</summary>
     private async Task HoldAsync(ICoordinationSession session)
     {
-        ZPath before = $"/held-{process}-{_heldCount}";
-        ZPath own = $"/held-{process}-{++_heldCount}";
+        string name = process.Name.Replace('/', '-'); // A process that was restarted has a slash in its name.
+        ZPath before = $"/held-{name}-{_heldCount}";
+        ZPath own = $"/held-{name}-{++_heldCount}";
         try
         {
             Stat? found = await process.Client.ExistsAsync(before);

@@ -14,9 +14,9 @@ internal sealed class Worker(SimulatedProcess process, bool areSessionsEnded)
     public static readonly ZPath Fleeting = "/fleeting";
     public static readonly ZPath Tenants = "/tenants";
 
-    // The kinds of steps: see StepAsync.
+    // The kinds of steps: see StepAsync. Only busy clients have one more.
     private const int Kinds = 20;
-    private static readonly int[] BriefKinds = [1, 2, 3, 4, 5, 5, 6, 10, 15, 17, 18, 19];
+    private static readonly int[] BriefKinds = [1, 2, 3, 4, 5, 5, 6, 10, 15, 17, 18, 19, Kinds];
 
     private readonly SeededRandom _random = process.Simulation.Random.Fork(process.Name);
     private readonly ICoordinationClient _client = process.Client;
@@ -64,7 +64,8 @@ internal sealed class Worker(SimulatedProcess process, bool areSessionsEnded)
         3 => _client.CreateAsync(Ephemerals / _random.Next(4).ToString(), NextValue(), CreateMode.Ephemeral).AsTask(),
         4 => _client.DeleteAsync(Ephemerals / _random.Next(4).ToString()).AsTask(),
         5 => BurstAsync(),
-        6 => TransactAsync(),
+        6 => TransactAsync(Enumerable.Range(0, 3).Where(_ => _random.Chance(0.6))),
+        Kinds => TransactAsync(Enumerable.Range(0, 4).Select(_ => _random.Next(2))), // Some do the same twice.
         11 => Flood.RunAsync(process, _random),
         12 => new ShortLived(process, _random).LeaveOneAsync(),
         13 => new Relay(process, _random, areSessionsEnded).HandOnAsync(),
@@ -112,10 +113,10 @@ internal sealed class Worker(SimulatedProcess process, bool areSessionsEnded)
         await Task.WhenAll(calls);
     }
 
-    private async Task TransactAsync()
+    private async Task TransactAsync(IEnumerable<int> registers)
     {
         ICoordinationTransaction transaction = _client.Transaction();
-        foreach (int register in Enumerable.Range(0, 3).Where(_ => _random.Chance(0.6)))
+        foreach (int register in registers)
         {
             ZPath path = Registers / register.ToString();
             _ = _random.Next(4) switch

@@ -23,6 +23,7 @@ internal static class World
 
     private static readonly TimeSpan MostSettling = TimeSpan.FromMinutes(3);
 
+    private static readonly TimeSpan LongestSession = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MostSilence = TimeSpan.FromSeconds(30);
 
@@ -55,8 +56,28 @@ internal static class World
         RunAsync(simulation, log: null, replicas: 3);
 
     /// <summary>The seed of RAFT.md §10.6: three replicas, and about 2,000 operations in a minute of faults.</summary>
-    public static Task RunAboveBusyClusterAsync(Testing.Simulation simulation) =>
-        RunAsync(simulation, log: null, replicas: 3, worsen: BusyClients.Adapt, isBusy: true);
+    public static Task RunAboveBusyClusterAsync(Testing.Simulation simulation)
+    {
+        SeededRandom random = simulation.Random.Fork("kind of world");
+        bool isPlain = random.Chance(0.25);
+        return RunAsync(simulation, log: null, replicas: 3, isPlain, allowsReadOnly: isPlain, Worsen, isBusy: true);
+
+        void Worsen(Faults faults)
+        {
+            BusyClients.Adapt(faults);
+            faults.StrayMessage = random.Chance(0.2) ? 0.02 : 0;
+            faults.SlowestApplying = TimeSpan.FromMilliseconds(random.Chance(0.2) ? 40 : 0);
+        }
+    }
+
+    /// <summary>Busy clients above one server, whose log may commit later. Its seeds take less time.</summary>
+    public static Task RunWithBusyClientsAsync(Testing.Simulation simulation)
+    {
+        SeededRandom random = simulation.Random.Fork("kind of world");
+        bool isPlain = random.Chance(0.3);
+        LogFaults? log = !isPlain && random.Chance(0.5) ? DrawLateLog(random) : null;
+        return RunAsync(simulation, log, hasPlainHandshakes: isPlain, worsen: BusyClients.Adapt, isBusy: true);
+    }
 
     /// <summary>The same above five replicas.</summary>
     public static Task RunAboveFiveAsync(Testing.Simulation simulation) =>
@@ -79,15 +100,14 @@ internal static class World
         RunAsync(simulation, log: null, replicas: 3, hasPlainHandshakes: true, allowsReadOnly: true);
 
     /// <summary>The same above a log that commits later, refuses, and loses what it has.</summary>
-    public static Task RunAboveLateLogAsync(Testing.Simulation simulation)
-    {
-        SeededRandom random = simulation.Random.Fork("late log");
-        return RunAsync(simulation, new LogFaults(
-            TimeSpan.FromMilliseconds(random.Chance(0.8) ? 20 : 1_500),
-            RefuseChance: random.Chance(0.5) ? 0.03 : 0,
-            BusyChance: random.Chance(0.5) ? 0.03 : 0,
-            LoseChance: random.Chance(0.5) ? 0.02 : 0));
-    }
+    public static Task RunAboveLateLogAsync(Testing.Simulation simulation) =>
+        RunAsync(simulation, DrawLateLog(simulation.Random.Fork("late log")));
+
+    private static LogFaults DrawLateLog(SeededRandom random) => new(
+        TimeSpan.FromMilliseconds(random.Chance(0.8) ? 20 : 1_500),
+        RefuseChance: random.Chance(0.5) ? 0.03 : 0,
+        BusyChance: random.Chance(0.5) ? 0.03 : 0,
+        LoseChance: random.Chance(0.5) ? 0.02 : 0);
 
     private static async Task RunAsync(
         Testing.Simulation simulation,
@@ -176,15 +196,15 @@ internal static class World
         EnsembleOptions options = EnsembleOptions(random);
         if (log is not null)
             (options.ReplayedAtOnce, options.CaughtUpAtOnce) = (3, 1); // Who was away takes several turns, or waits.
+        if (replicas > 0)
+            (faults.CrashesPerMinute, faults.ReplacementsPerMinute) = (1, 1);
+        worsen?.Invoke(faults);
         if (replicas == 0)
         {
             simulation.InMemory(faults, options, remembersAnswers: hasPlainHandshakes || random.Chance(0.75));
             return;
         }
 
-        faults.CrashesPerMinute = 1;
-        faults.ReplacementsPerMinute = 1;
-        worsen?.Invoke(faults);
         simulation.Cluster(replicas, faults, replica =>
         {
             (replica.ReapInterval, replica.Limits) = (options.ReapInterval, options.Limits);
@@ -253,7 +273,7 @@ internal static class World
     // Some have room for so little that whoever asks for more at a time waits for its turn.
     private static CoordinationClientOptions ClientOptions(SeededRandom random, bool acceptsReadOnly) => new()
     {
-        SessionTimeout = random.NextTime(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(15)),
+        SessionTimeout = random.NextTime(TimeSpan.FromSeconds(1), LongestSession),
         MaxOutstandingRequests = random.Chance(0.3) ? random.Next(1, 6) : 1_000,
         Numbering = Numbering(random),
         AcceptsReadOnly = acceptsReadOnly,
@@ -313,7 +333,16 @@ internal static class World
         if (random.Chance(0.3))
             return;
 
+        TimeSpan unproven = simulation.Elapsed + LongestSession;
         await simulation.TimeProvider.DelayAsync(random.NextTime(TimeSpan.Zero, TimeSpan.FromSeconds(20)));
-        await simulation.Restart(process, again, options).Ended;
+        await simulation.Restart(process, RunAgainAsync, options).Ended;
+
+        // The lock of a crashed process counts as held while it is proven. Closing the session would free it earlier.
+        async Task RunAgainAsync(SimulatedProcess next)
+        {
+            await again(next);
+            while (options.Resume is not null && simulation.Elapsed < unproven)
+                await next.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+        }
     }
 }

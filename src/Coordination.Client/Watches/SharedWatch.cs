@@ -20,7 +20,9 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
     private bool _isClosed;
     private int _repeatedCount;
     private long _replayCount;
-    private EventsOfChange? _live; // Of the watermark. Null unless it happened while other watches were armed again.
+
+    // The events of the change at the watermark. Null unless that change happened while other watches were armed again.
+    private EventsOfChange? _live;
 
     public ZPath Path { get; } = path;
 

@@ -85,10 +85,10 @@ internal sealed class TreeListing
             ZPath[] batch = TakeBatch(unread);
             if (_isReadOneByOne || !await TryReadTogetherAsync(core, batch, unread).ConfigureAwait(false))
                 await ReadOneByOneAsync(core, batch, unread).ConfigureAwait(false);
-            bool hasAdvanced = _refused.Count < batch.Length;
-            attempt = hasAdvanced ? 0 : attempt;
+            int refused = _refused.Count;
+            attempt = refused < batch.Length ? 0 : attempt;
             PutRefusedBack(unread, attempt);
-            if (!hasAdvanced)
+            if (refused > 0)
                 await core.Clock.DelayAsync(WatchRetries.Delay(attempt++, core.DrawJitter())).ConfigureAwait(false);
             IsCutShort = _znodes.Count + unread.Count > most;
         }
@@ -102,9 +102,9 @@ internal sealed class TreeListing
         _refused.Clear();
     }
 
-    // Otherwise the caller begins anew or gives up. Before the root is read, that loses nothing.
+    // After any other failure the caller begins anew or gives up. If the root was refused, it has lost nothing.
     private bool MayGoOn(ZPath path, ErrorCode code, int attempt) =>
-        path != Root && code.Outcome() != Outcome.SessionGone && WatchRetries.IsDue(code, attempt);
+        path != Root && code is ErrorCode.ThrottledOp or ErrorCode.SessionMoved && WatchRetries.IsDue(code, attempt);
 
     /// <summary>
     /// Reads several znodes in one request. Returns false if that is impossible: Apache ZooKeeper's multi-read lists

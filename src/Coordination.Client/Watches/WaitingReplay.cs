@@ -20,7 +20,7 @@ internal sealed class WaitingReplay(Zxid after)
     /// <param name="change">What happened.</param>
     /// <param name="number">See <see cref="HeldEvent"/>.</param>
     /// <param name="replayCount">How many replays have ended. What came before the last one is not this replay.</param>
-    public void Add(WatchEvent change, long number, long replayCount = 0)
+    public void Add(WatchEvent change, long number, long replayCount)
     {
         if (_replayCount != replayCount)
             _events.Clear();
@@ -50,7 +50,10 @@ internal sealed class WaitingReplay(Zxid after)
         int again = end - 1;
         while (again > begin && !IsToldAgain(begin, again, end))
             again--;
-        IsIncomplete |= again > begin && MayBeOneTransaction(begin, end);
+
+        // One NodeChildrenChanged may stand for all of its change.
+        IsIncomplete |= again > begin && MayBeOneTransaction(begin, end)
+            && _events[begin..again].Exists(static held => held.Change.Type != WatchEventType.NodeChildrenChanged);
         return _events[Math.Max(begin, again)..];
     }
 

@@ -16,24 +16,36 @@ public sealed class WaitingReplayTests
     {
         var waiting = new WaitingReplay(after: new Zxid(2));
         foreach (string each in heard.Split(' ', StringSplitOptions.RemoveEmptyEntries))
-            waiting.Add(new WatchEvent(WatchEventType.NodeCreated, "/" + each[1..], new Zxid(each[0] - '0')), 1);
+            waiting.Add(new WatchEvent(WatchEventType.NodeCreated, "/" + each[1..], new Zxid(each[0] - '0')), 1, 0);
 
         Assert.Equal(replay, string.Join(
             ' ', waiting.Take().Select(held => $"{held.Change.Zxid!.Value.Value}{held.Change.Path.Value[1..]}")));
     }
 
     [Theory]
-    [InlineData(WatchEventType.NodeChildrenChanged, WatchEventType.NodeChildrenChanged)]
+    [InlineData(WatchEventType.NodeDataChanged, WatchEventType.NodeDataChanged)]
     [InlineData(WatchEventType.NodeCreated, WatchEventType.NodeDeleted, WatchEventType.NodeCreated)]
     public void A_beginning_that_may_belong_to_the_same_transaction_is_not_cut_off(params WatchEventType[] types)
     {
         var waiting = new WaitingReplay(after: new Zxid(2));
         foreach (WatchEventType type in types)
-            waiting.Add(new WatchEvent(type, "/a", new Zxid(5)), 1);
+            waiting.Add(new WatchEvent(type, "/a", new Zxid(5)), 1, 0);
 
         waiting.Take();
 
         Assert.True(waiting.IsIncomplete);
+    }
+
+    [Fact]
+    public void Two_children_of_one_transaction_need_no_difference()
+    {
+        var waiting = new WaitingReplay(after: new Zxid(2));
+        var change = new WatchEvent(WatchEventType.NodeChildrenChanged, "/a", new Zxid(5));
+        waiting.Add(change, 1, replayCount: 0);
+        waiting.Add(change, 2, replayCount: 0);
+
+        Assert.NotEmpty(waiting.Take());
+        Assert.False(waiting.IsIncomplete);
     }
 
     [Fact]
@@ -54,7 +66,7 @@ public sealed class WaitingReplayTests
     {
         var waiting = new WaitingReplay(after: new Zxid(2));
         for (int i = 0; i <= WatchOptions.DefaultBufferedEvents; i++)
-            waiting.Add(new WatchEvent(WatchEventType.NodeCreated, "/a", new Zxid(i + 3)), i);
+            waiting.Add(new WatchEvent(WatchEventType.NodeCreated, "/a", new Zxid(i + 3)), i, 0);
 
         Assert.True(waiting.IsIncomplete);
         Assert.Empty(waiting.Take());

@@ -56,7 +56,7 @@ internal sealed class RecordFinder(ICoordinationClient client, ContainerPaths pa
         }
     }
 
-    // Each read is repeated by itself: a busy server refuses one of many nearly always.
+    // Each read is repeated by itself: a busy server almost always refuses at least one of many.
     private ValueTask<T> AskAsync<T>(Func<CancellationToken, ValueTask<T>> read, CancellationToken cancellationToken) =>
         RepeatedCall.UntilAnsweredAsync(client, read, PassingRefusal.Is, cancellationToken);
 }

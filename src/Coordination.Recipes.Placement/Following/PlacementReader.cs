@@ -62,7 +62,7 @@ internal sealed class PlacementReader(ICoordinationClient client, PlacementPaths
                 .. some.Select(device => (IRequest)new GetDataRequest(paths.UpOf(device))),
             ];
 
-            // Each batch is repeated by itself: a busy server refuses one of many nearly always.
+            // Each batch is repeated by itself: a busy server almost always refuses at least one of many.
             IReadOnlyList<OperationResult> results = await RepeatedCall.UntilAnsweredAsync(
                 client, token => client.ReadManyAsync(reads, null, token), PassingRefusal.Is, cancellationToken)
                 .ConfigureAwait(false);

@@ -22,8 +22,9 @@ internal sealed class CacheReads(
     private readonly CancellationTokenSource _stop =
         CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
     private readonly Queue<(CacheBatch Batch, Task<CacheBatch.Answer> Answer)> _open = new();
+    private Queue<CacheBatch> _unsent = new(); // Empty, unless the server has refused a batch.
 
-    public int Count => _open.Count;
+    public int Count => _open.Count + _unsent.Count;
 
     /// <summary>
     /// How many batches may be on their way. The size of an answer is not known before it comes. So this number grows
@@ -31,8 +32,11 @@ internal sealed class CacheReads(
     /// </summary>
     public int Room { get; private set; } = FirstRoom;
 
-    public void Ask(CacheBatch batch) => _open.Enqueue(
-        (batch, RepeatedCall.AcrossSessionsAsync(client, token => ReadAsync(batch, token), _stop.Token).AsTask()));
+    public void Ask(CacheBatch batch)
+    {
+        _unsent.Enqueue(batch);
+        Send();
+    }
 
     /// <summary>Waits for the answer to the oldest batch.</summary>
     public async ValueTask<CacheBatch.Answer> NextAsync()
@@ -53,12 +57,13 @@ internal sealed class CacheReads(
         _stop.Dispose();
     }
 
-    // A busy server refuses one batch of a large tree nearly always. The later batches are asked for again too, as no
-    // answer may be older than the one before it.
+    // A busy server almost always refuses at least one batch of a large tree. The later batches are sent again too, as
+    // no answer may be older than the one before it.
     private async ValueTask<CacheBatch.Answer> TakeAsync()
     {
         for (int throttled = 0; ; throttled++)
         {
+            Send();
             try
             {
                 CacheBatch.Answer answer = await _open.Peek().Answer.ConfigureAwait(false);
@@ -68,14 +73,22 @@ internal sealed class CacheReads(
             catch (RequestRejectedException busy) when (
                 busy.Code == ErrorCode.ThrottledOp && throttled < MostThrottledInRow)
             {
-                CacheBatch[] again = [.. _open.Select(static open => open.Batch)];
+                _unsent = new([.. _open.Select(static open => open.Batch), .. _unsent]);
                 await DropAllAsync().ConfigureAwait(false);
                 await PassingRefusal.PassAsync(client, _stop.Token).ConfigureAwait(false);
-                Array.ForEach(again, Ask);
                 Room = 1;
             }
         }
     }
+
+    private void Send()
+    {
+        while (_open.Count < Room && _unsent.TryDequeue(out CacheBatch? batch))
+            _open.Enqueue((batch, SendAsync(batch)));
+    }
+
+    private Task<CacheBatch.Answer> SendAsync(CacheBatch batch) =>
+        RepeatedCall.AcrossSessionsAsync(client, token => ReadAsync(batch, token), _stop.Token).AsTask();
 
     private async ValueTask DropAllAsync()
     {

@@ -172,7 +172,7 @@ internal sealed partial class PartitionMember(
         Task all = Task.WhenAll(entering);
         await all.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-        // A line that cannot be entered costs no other shard. A busy server refuses one of many nearly always.
+        // A line that cannot be entered costs no other shard. A busy server almost always refuses at least one of many.
         var entered = new List<(int Shard, Contender Mine)>();
         for (int i = 0; i < shards.Length; i++)
         {

@@ -95,7 +95,7 @@ internal static class ChildrenFollower
         {
             IRequest[] reads = [.. batch.Select(name => (IRequest)new GetDataRequest(parent / name))];
 
-            // Each batch is repeated by itself: a busy server refuses one of many nearly always.
+            // Each batch is repeated by itself: a busy server almost always refuses at least one of many.
             IReadOnlyList<OperationResult> results = await RepeatedCall.UntilAnsweredAsync(
                 client, token => client.ReadInPartsAsync(reads, options: null, token), PassingRefusal.IsOfLook,
                 cancellationToken).ConfigureAwait(false);

@@ -46,6 +46,17 @@ public sealed class LargeWorkOnBusyServerTests
         Assert.Equal(3_001, cache.Current.Count);
     }
 
+    [Theory, InlineData(20, true), InlineData(21, false)]
+    public void A_cache_gives_up_its_start_after_twenty_refusals_in_a_row(int refusals, bool starts)
+    {
+        Fill(Path, 1);
+        _server.Refuses = request => request is MultiReadRequest && refusals-- > 0 ? ErrorCode.ThrottledOp : null;
+
+        Exception? failure = Record.Exception(() => Finish(_client.CacheAsync(Path)));
+
+        Assert.Equal(starts ? null : typeof(RequestRejectedException), failure?.GetType());
+    }
+
     [Fact]
     public void A_follower_of_children_gets_all_of_them()
     {

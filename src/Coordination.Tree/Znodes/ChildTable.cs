@@ -154,7 +154,7 @@ internal sealed class ChildTable
         }
     }
 
-    /// <summary>Moves the waiting children into the parts. Call it before any other use of the parts.</summary>
+    /// <summary>Moves the waiting children into the parts. Only a hint may use the parts without this.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Settle()
     {

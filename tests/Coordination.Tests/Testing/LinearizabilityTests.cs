@@ -124,15 +124,23 @@ public sealed class LinearizabilityTests
     {
         var history = new History(TimeProvider.System);
         var create = new CreateRequest("/x", default, Acl.Open, CreateMode.Persistent);
-        object[] inputs = [create, new DeleteRequest("/x", -1), create];
-        HistoryOperation[] transaction = [.. inputs.Select(input => history.Invoke("a", "/x", input))];
-        foreach (HistoryOperation operation in transaction)
+        (object Input, Response? Output)[] steps =
+        [
+            (create, new CreateResponse("/x", Stat(1, 0))),
+            (new SetDataRequest("/x", default, -1), new SetDataResponse(Stat(1, 1))),
+            (new DeleteRequest("/x", -1), null),
+            (create, new CreateResponse("/x", Stat(1, 0))),
+        ];
+        HistoryOperation[] transaction = [.. steps.Select(step => history.Invoke("a", "/x", step.Input))];
+        foreach ((HistoryOperation operation, Response? output) in transaction.Zip(steps.Select(step => step.Output)))
         {
             operation.Transaction = transaction;
-            operation.Answer(operation.Input is CreateRequest ? new CreateResponse("/x", Stat(1, 0)) : null);
+            operation.Answer(output);
         }
 
-        history.Invoke("a", "/x", new SetDataRequest("/x", default, -1)).Answer(new SetDataResponse(Stat(1, 1)));
+        // This makes version 1 of the second znode, although an answered write has made that of the first.
+        history.Invoke("a", "/x", new SetDataRequest("/x", "lost"u8.ToArray(), -1)).MayHaveHappened();
+        history.Invoke("b", "/x", new GetDataRequest("/x")).Answer(new GetDataResponse("lost"u8.ToArray(), Stat(1, 1)));
 
         Assert.Null(Models.Register.FindFault(history.Operations));
     }

@@ -33,10 +33,33 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
     /// <summary>Whether a request for it is unanswered.</summary>
     public bool IsAsked { get; set; }
 
+    /// <summary>Whether that request was refused, and is repeated after a pause.</summary>
+    public bool IsPausing { get; set; }
+
+    /// <summary>How often in a row the server has refused that request on this connection.</summary>
+    public int Refusals { get; set; }
+
     /// <summary>
     /// The change up to which it was replayed, if that is newer than what the client knows of all its watches.
     /// </summary>
     public Zxid ReplayedTo { get; private set; }
+
+    /// <summary>
+    /// Whether the server has refused to arm it again, and has not armed it since. Answers then show changes whose
+    /// events have not come, so a listing that is read meanwhile cannot be told.
+    /// </summary>
+    public bool IsInGap
+    {
+        get;
+        set
+        {
+            Gaps += field && !value ? 1 : 0;
+            field = value;
+        }
+    }
+
+    /// <summary>How many gaps have ended.</summary>
+    public int Gaps { get; private set; }
 
     /// <summary>The replay that waits for the answer to its request; null if its replay is told as it comes.</summary>
     public WaitingReplay? Waiting { get; set; }
@@ -191,6 +214,7 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
             IsAsked = false;
         if (Arming == WatchArming.Armed)
             Arming = WatchArming.Rearming;
+        (IsPausing, Refusals) = (false, 0);
         Waiting = null;
         BeginReplay();
     }

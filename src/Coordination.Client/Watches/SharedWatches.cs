@@ -34,6 +34,10 @@ internal sealed class SharedWatches
 
     public bool Has(ZPath path, bool isRecursive) => Of(isRecursive).ContainsKey(path.Value);
 
+    /// <summary>As <see cref="Has"/>, but an unarmed watch does not count during its pause.</summary>
+    public bool Covers(ZPath path, bool isRecursive) =>
+        Of(isRecursive).GetValueOrDefault(path.Value) is { IsPausing: false } or { Arming: not WatchArming.Unarmed };
+
     public bool TryGetPlain(ZPath path, [NotNullWhen(true)] out SharedWatch? watch) =>
         _plain.TryGetValue(path.Value, out watch);
 

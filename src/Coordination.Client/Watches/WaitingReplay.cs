@@ -10,12 +10,7 @@ internal sealed class WaitingReplay(Zxid after)
 {
     private readonly List<HeldEvent> _events = [];
     private long _replayCount;
-
-    /// <summary>
-    /// Whether more events came than are kept, or <see cref="Take"/> cannot tell where the replay begins. Then the
-    /// client has to read the difference.
-    /// </summary>
-    public bool IsIncomplete { get; private set; }
+    private bool _hasOverflowed;
 
     /// <param name="change">What happened.</param>
     /// <param name="number">See <see cref="HeldEvent"/>.</param>
@@ -27,8 +22,8 @@ internal sealed class WaitingReplay(Zxid after)
         _replayCount = replayCount;
         if (change.Zxid <= after)
             return; // It was told when it happened.
-        IsIncomplete |= _events.Count == WatchOptions.DefaultBufferedEvents;
-        if (IsIncomplete)
+        _hasOverflowed |= _events.Count == WatchOptions.DefaultBufferedEvents;
+        if (_hasOverflowed)
             _events.Clear();
         else
             _events.Add(new HeldEvent(change, number));
@@ -38,8 +33,14 @@ internal sealed class WaitingReplay(Zxid after)
     /// The replay itself. It repeats every change that was told before it for other watches. So it begins where the
     /// zxids go back. If all events before it belong to its first change, it begins where these are repeated.
     /// </summary>
-    public List<HeldEvent> Take()
+    /// <returns>
+    /// Null if more events came than are kept, or if it is unknown where the replay begins. Then the client has to read
+    /// the difference.
+    /// </returns>
+    public List<HeldEvent>? Take()
     {
+        if (_hasOverflowed)
+            return null;
         int begin = _events.Count;
         while (begin > 0 && (begin == _events.Count || ZxidAt(begin - 1) <= ZxidAt(begin)))
             begin--;
@@ -52,9 +53,9 @@ internal sealed class WaitingReplay(Zxid after)
             again--;
 
         // One NodeChildrenChanged may stand for all of its change.
-        IsIncomplete |= again > begin && MayBeOneTransaction(begin, end)
+        bool isDoubtful = again > begin && MayBeOneTransaction(begin, end)
             && _events[begin..again].Exists(static held => held.Change.Type != WatchEventType.NodeChildrenChanged);
-        return _events[Math.Max(begin, again)..];
+        return isDoubtful ? null : _events[Math.Max(begin, again)..];
     }
 
     private Zxid? ZxidAt(int index) => _events[index].Change.Zxid;

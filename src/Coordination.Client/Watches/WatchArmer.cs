@@ -127,7 +127,7 @@ internal sealed partial class WatchArmer(
 
     private void Ask(SharedWatch watch)
     {
-        if (watch.IsAsked)
+        if (watch.IsAsked || watch.IsPausing)
             return; // One answer serves all streams that wait.
         watch.IsAsked = true;
         AddWatchMode mode = watch.IsRecursive ? AddWatchMode.PersistentRecursive : AddWatchMode.Persistent;
@@ -140,12 +140,11 @@ internal sealed partial class WatchArmer(
         watch.IsAsked = false;
         if (answer.Code != ErrorCode.Ok)
         {
-            // Streams that the watch serves already keep it. Only those that the request was made for are refused.
-            hub.Refuse(watch, answer);
-            Uncover(watch.Path);
+            OnRefused(watch, answer);
             return;
         }
 
+        watch.Refusals = 0;
         if (watch.Arming == WatchArming.Unarmed)
         {
             watch.Arming = WatchArming.Armed;
@@ -155,6 +154,29 @@ internal sealed partial class WatchArmer(
         }
 
         Settle(watch, answer.Zxid);
+    }
+
+    // Streams that the watch serves already keep it. Only those that the request was made for are refused.
+    private void OnRefused(SharedWatch watch, in Answer<Response> answer)
+    {
+        if (watch.UnarmedStreams > 0 && WatchRetries.IsDueIfBusy(answer.Code, watch.Refusals))
+        {
+            watch.IsPausing = true;
+            _ = LaterAsync(watch.Refusals++, () =>
+            {
+                watch.IsPausing = false;
+                Settle(watch);
+                if (!watch.IsAsked)
+                    watch.Refusals = 0; // No stream waits for it any more.
+            });
+        }
+        else
+        {
+            watch.Refusals = 0;
+            hub.Refuse(watch, answer);
+        }
+
+        Uncover(watch.Path);
     }
 
     // A server arms a watch even if the client has no permission to read the znode, and then never sends it an event
@@ -202,14 +224,12 @@ internal sealed partial class WatchArmer(
             Log.ReplayIncomplete(core.Logger, rearming.Watches.Count, rearming.Request.RelativeZxid);
         foreach (SharedWatch watch in rearming.Watches)
         {
-            WaitingReplay? waiting = watch.Waiting;
-            watch.Waiting = null;
-            List<HeldEvent> replay = waiting?.Take() ?? [];
-            bool isTold = isComplete && waiting is not { IsIncomplete: true };
-            if (isTold)
+            List<HeldEvent>? replay = !isComplete ? null : watch.Waiting is { } waiting ? waiting.Take() : [];
+            (watch.Waiting, watch.IsInGap) = (null, false);
+            if (replay is not null)
                 hub.TellReplay(watch, replay);
             watch.Arming = WatchArming.Armed; // Its own replay was told whole, also if it has an event twice.
-            if (isTold)
+            if (replay is not null)
                 watch.NoteReplayed(answer.Zxid);
             else
                 watch.Owe(rearming.Request.RelativeZxid);
@@ -238,26 +258,31 @@ internal sealed partial class WatchArmer(
         }
 
         Await(rearming);
-        List<Rearming> again = rearming.Split(oneShots.Contains);
-        if (passes)
-            _ = SendLaterAsync(again, WatchRetries.Delay(rearming.Attempt, core.DrawJitter()));
-        else
-            Send(again);
+        rearming.Watches.ForEach(static watch => watch.IsInGap = true);
+        if (!passes)
+        {
+            Send(rearming.Split(oneShots.Contains));
+            return;
+        }
+
+        // It counts as sent already, so that events missed in the meantime do not count as told.
+        _rearmings++;
+        _ = LaterAsync(rearming.Attempt, () =>
+        {
+            _rearmings--;
+            Send(rearming.Split(oneShots.Contains));
+        });
     }
 
-    // They count as sent already, so that events missed in the meantime do not count as told.
-    private async Task SendLaterAsync(List<Rearming> rearmings, TimeSpan after)
+    // Nothing is repeated after a reconnect: the next connection was asked for all watches.
+    private async Task LaterAsync(int attempt, Action repeat)
     {
         int connection = _connection;
-        _rearmings += rearmings.Count;
-        await core.Clock.DelayAsync(after).ConfigureAwait(false);
-        core.WithWatches((this, rearmings, connection), static (_, later) =>
+        await core.Clock.DelayAsync(WatchRetries.Delay(attempt, core.DrawJitter())).ConfigureAwait(false);
+        core.WithWatches(repeat, (_, due) =>
         {
-            (WatchArmer self, List<Rearming> rearmings, int connection) = later;
-            if (self._connection != connection)
-                return; // The next connection was asked for all watches.
-            self._rearmings -= rearmings.Count;
-            self.Send(rearmings);
+            if (_connection == connection)
+                due();
         });
     }
 
@@ -279,8 +304,8 @@ internal sealed partial class WatchArmer(
     {
         if (_foreign is not { } foreign)
             return;
-        AddWatchMode? staying = watches.Has(path, isRecursive: true) ? AddWatchMode.PersistentRecursive
-            : watches.Has(path, isRecursive: false) ? AddWatchMode.Persistent
+        AddWatchMode? staying = watches.Covers(path, isRecursive: true) ? AddWatchMode.PersistentRecursive
+            : watches.Covers(path, isRecursive: false) ? AddWatchMode.Persistent
             : null;
         foreign.OnRefused(path, staying);
         if (staying is null)

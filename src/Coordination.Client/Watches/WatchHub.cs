@@ -131,13 +131,20 @@ internal sealed class WatchHub
             _progress.Arm(stream, zxid, _core.StateInside);
     }
 
-    /// <summary>A stream has read what exists.</summary>
-    public void Synchronize(WatchStream stream, TreeListing listing)
+    /// <summary>A stream has read what exists. False if its watch has had a gap in the meantime.</summary>
+    public bool Synchronize(WatchStream stream, TreeListing listing)
     {
+        if (stream.Watch is { } shared && (shared.IsInGap || shared.Gaps != stream.GapsBeforeListing))
+        {
+            stream.GapsBeforeListing = shared.Gaps;
+            return false;
+        }
+
         stream.Watch?.LearnExistence(listing.Znodes.Count > 0);
         if (stream.Watch is { OwesDifference: true } watch)
             Miss(stream, watch.MissedSince);
         stream.Synchronize(listing, _core.StateInside);
+        return true;
     }
 
     /// <summary>Begins to read what a watch has missed. Its events wait until that is told.</summary>
@@ -153,7 +160,7 @@ internal sealed class WatchHub
     /// </summary>
     public bool TellDifference(SharedWatch watch, TreeListing listing)
     {
-        if (watch.MissedMore)
+        if (watch.MissedMore || (watch.IsInGap && watch.Streams.Count > 0))
         {
             watch.MissedMore = false;
             return false;

@@ -15,6 +15,8 @@ internal sealed class WatchReader : IThreadPoolWorkItem
     /// <summary>A larger subtree is not compared znode by znode. Its streams only learn that it has changed.</summary>
     private const int MostCompared = 4_096;
 
+    private static readonly TimeSpan GapPause = TimeSpan.FromMilliseconds(100);
+
     private readonly ClientCore _core;
     private readonly Func<ValueTask<bool>> _tryRead;
     private readonly Action<WatchHub, Exception> _fail;
@@ -43,8 +45,7 @@ internal sealed class WatchReader : IThreadPoolWorkItem
     {
         TreeListing listing = await TreeListing
             .ReadAsync(core, stream.FullPath, stream.IsRecursive, int.MaxValue).ConfigureAwait(false);
-        core.WithWatches((stream, listing), static (hub, found) => hub.Synchronize(found.stream, found.listing));
-        return true;
+        return await TellAsync(core, hub => (hub.Synchronize(stream, listing), stream.Watch)).ConfigureAwait(false);
     }
 
     private static async ValueTask<bool> TryReadDifferenceAsync(ClientCore core, SharedWatch watch)
@@ -53,8 +54,21 @@ internal sealed class WatchReader : IThreadPoolWorkItem
             .ReadAsync(core, watch.Path, watch.IsRecursive, MostCompared).ConfigureAwait(false);
         if (listing.Znodes.Count == 0)
             listing.MissingSince = await FindMissingSinceAsync(core, watch.Path).ConfigureAwait(false);
-        bool isTold = false;
-        core.WithWatches(watch, (hub, told) => isTold = hub.TellDifference(told, listing));
+        return await TellAsync(core, hub => (hub.TellDifference(watch, listing), watch)).ConfigureAwait(false);
+    }
+
+    /// <summary>Tells a listing; false if it has to be read again. During a gap that waits for a moment.</summary>
+    private static async ValueTask<bool> TellAsync(
+        ClientCore core, Func<WatchHub, (bool IsTold, SharedWatch? Watch)> tell)
+    {
+        (bool isTold, bool isInGap) = (false, false);
+        core.WithWatches(tell, (hub, inside) =>
+        {
+            (isTold, SharedWatch? watch) = inside(hub);
+            isInGap = watch is { IsInGap: true };
+        });
+        if (!isTold && isInGap)
+            await core.Clock.DelayAsync(GapPause).ConfigureAwait(false);
         return isTold;
     }
 

@@ -4,7 +4,7 @@ namespace Coordination.Watches;
 
 /// <summary>
 /// Decides whether the client repeats a request for its watch streams that a server has refused. A refusal that passes
-/// must not end a stream that has watched for days. One that lasts ends it within two seconds, or within twelve
+/// must not end a stream, whether it is new or days old. One that lasts ends it within two seconds, or within twelve
 /// if it concerns a znode below the watched one.
 /// </summary>
 internal static class WatchRetries
@@ -14,8 +14,12 @@ internal static class WatchRetries
     /// <summary>Whether to ask again after a refusal.</summary>
     /// <param name="code">Why it was refused.</param>
     /// <param name="attempt">How often it was refused before.</param>
-    public static bool IsDue(ErrorCode code, int attempt) => attempt < MostAttempts
-        && (code is ErrorCode.ThrottledOp or ErrorCode.SessionMoved || code.Outcome() != Outcome.DidNotHappen);
+    public static bool IsDue(ErrorCode code, int attempt) =>
+        IsDueIfBusy(code, attempt) || (attempt < MostAttempts && code.Outcome() != Outcome.DidNotHappen);
+
+    /// <summary>As <see cref="IsDue"/>, but not after a failure of the server.</summary>
+    public static bool IsDueIfBusy(ErrorCode code, int attempt) =>
+        attempt < MostAttempts && code is ErrorCode.ThrottledOp or ErrorCode.SessionMoved;
 
     /// <param name="attempt">How often it was refused before.</param>
     /// <param name="draw">Random, from 0 to below 1.</param>

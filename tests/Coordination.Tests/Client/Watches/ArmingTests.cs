@@ -76,6 +76,44 @@ public sealed class ArmingTests
         Assert.IsType<GetAclRequest>(Assert.Single(scripted.Server.Sent.Skip(sent)).Body);
     }
 
+    [Theory, InlineData(5, true), InlineData(6, false)]
+    public void A_new_stream_asks_a_busy_server_six_times(int refusals, bool isArmed)
+    {
+        ScriptedClient scripted = ScriptedClient.Connected();
+        ValueTask<bool> waiting = scripted.Client.WatchAsync("/a").GetAsyncEnumerator().MoveNextAsync();
+
+        for (int asked = 1; asked <= 6; asked++)
+        {
+            PassUntil(scripted, () => scripted.Server.SentOf<AddWatchRequest>().Count() == asked);
+            scripted.Server.AnswerLast<AddWatchRequest>(
+                17, EmptyResponse.Instance, asked <= refusals ? ErrorCode.ThrottledOp : ErrorCode.Ok);
+        }
+
+        if (isArmed)
+            Assert.True(scripted.Finish(waiting));
+        else
+            Assert.Equal(ErrorCode.ThrottledOp, scripted.Fails<RequestRejectedException, bool>(waiting).Code);
+    }
+
+    [Fact]
+    public void A_refused_watch_is_not_asked_for_again_after_its_last_reader_has_left()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected();
+        EventReader old = WatchStreamTests.Armed(scripted, "/old");
+        ScriptedConnection second = scripted.Reconnect();
+        scripted.Accept();
+        EventReader young = WatchStreamTests.Watch(scripted, "/young");
+        second.AnswerLast<SetWatchesRequest>(30, null, ErrorCode.ThrottledOp);
+        second.AnswerLast<AddWatchRequest>(30, null, ErrorCode.ThrottledOp);
+
+        old.Dispose();
+        young.Dispose();
+        scripted.Clock.PassMs(1_500);
+
+        Assert.Single(second.SentOf<SetWatchesRequest>());
+        Assert.Single(second.SentOf<AddWatchRequest>());
+    }
+
     [Fact]
     public void Of_several_that_are_armed_again_together_only_the_one_that_is_refused_ends()
     {
@@ -177,6 +215,38 @@ public sealed class ArmingTests
 
         Assert.Equal(ErrorCode.SystemError, scripted.Fails<OutcomeUnknownException, bool>(waiting).Code);
         Assert.InRange(refused.Count, 2, 10);
+    }
+
+    /// <summary>Synced would name a change of which events are missing. A pool then exceeded a quota.</summary>
+    [Theory, InlineData(false), InlineData(true)]
+    public void What_exists_is_read_again_if_it_was_read_while_the_watch_was_refused(bool isArmedMeanwhile)
+    {
+        ScriptedClient scripted = ScriptedClient.Connected();
+        var options = new WatchOptions { IncludeExisting = true };
+        var reader = new EventReader(scripted, scripted.Client.WatchAsync("/a", options));
+        scripted.Server.AnswerLast<AddWatchRequest>(17, EmptyResponse.Instance);
+        scripted.Clock.RunPosted();
+        ScriptedConnection second = scripted.Reconnect();
+        scripted.Accept();
+        second.AnswerLast<SetWatchesRequest>(30, null, ErrorCode.ThrottledOp);
+
+        if (!isArmedMeanwhile)
+            second.AnswerLast<ExistsRequest>(30, null, ErrorCode.NoNode);
+        PassUntil(scripted, () => second.SentOf<SetWatchesRequest>().Count() == 2);
+        if (isArmedMeanwhile)
+            second.AnswerLast<ExistsRequest>(30, null, ErrorCode.NoNode);
+        second.AnswerLast<SetWatchesRequest>(30, Complete);
+        WatchEventType[] early = [.. reader.ReadTypes()];
+        var answered = new HashSet<int> { second.SentOf<ExistsRequest>().First().Xid };
+        PassUntil(scripted, () =>
+        {
+            foreach (SentRequest asked in second.SentOf<ExistsRequest>().Where(one => answered.Add(one.Xid)).ToArray())
+                second.Answer(asked.Xid, 30, null, ErrorCode.NoNode);
+            return false;
+        });
+
+        Assert.Equal([WatchEventType.Armed], early);
+        Assert.Equal([WatchEventType.Synced], reader.ReadTypes());
     }
 
     [Fact]

@@ -18,8 +18,11 @@ public sealed class WaitingReplayTests
         foreach (string each in heard.Split(' ', StringSplitOptions.RemoveEmptyEntries))
             waiting.Add(new WatchEvent(WatchEventType.NodeCreated, "/" + each[1..], new Zxid(each[0] - '0')), 1, 0);
 
+        List<HeldEvent>? taken = waiting.Take();
+
+        Assert.NotNull(taken);
         Assert.Equal(replay, string.Join(
-            ' ', waiting.Take().Select(held => $"{held.Change.Zxid!.Value.Value}{held.Change.Path.Value[1..]}")));
+            ' ', taken.Select(held => $"{held.Change.Zxid!.Value.Value}{held.Change.Path.Value[1..]}")));
     }
 
     [Theory]
@@ -31,9 +34,7 @@ public sealed class WaitingReplayTests
         foreach (WatchEventType type in types)
             waiting.Add(new WatchEvent(type, "/a", new Zxid(5)), 1, 0);
 
-        waiting.Take();
-
-        Assert.True(waiting.IsIncomplete);
+        Assert.Null(waiting.Take());
     }
 
     [Fact]
@@ -44,8 +45,7 @@ public sealed class WaitingReplayTests
         waiting.Add(change, 1, replayCount: 0);
         waiting.Add(change, 2, replayCount: 0);
 
-        Assert.NotEmpty(waiting.Take());
-        Assert.False(waiting.IsIncomplete);
+        Assert.True(waiting.Take() is { Count: > 0 });
     }
 
     [Fact]
@@ -57,8 +57,7 @@ public sealed class WaitingReplayTests
         waiting.Add(set, 2, replayCount: 0);
         waiting.Add(set, 3, replayCount: 1);
 
-        Assert.Equal(3, Assert.Single(waiting.Take()).Number);
-        Assert.False(waiting.IsIncomplete);
+        Assert.True(waiting.Take() is [{ Number: 3 }]);
     }
 
     [Fact]
@@ -68,7 +67,6 @@ public sealed class WaitingReplayTests
         for (int i = 0; i <= WatchOptions.DefaultBufferedEvents; i++)
             waiting.Add(new WatchEvent(WatchEventType.NodeCreated, "/a", new Zxid(i + 3)), i, 0);
 
-        Assert.True(waiting.IsIncomplete);
-        Assert.Empty(waiting.Take());
+        Assert.Null(waiting.Take());
     }
 }

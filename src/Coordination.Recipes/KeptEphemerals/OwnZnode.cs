@@ -36,12 +36,12 @@ internal sealed class OwnZnode(ICoordinationClient client, ZPath path, PresentZn
     /// <summary>The czxid of the last znode that was known as its own; null before the first.</summary>
     public Zxid? Created { get; private set; }
 
-    /// <summary>Whether a znode of the present session may come from a creation that was not answered.</summary>
-    public bool MayBeMine(in Stat found) =>
-        _isInDoubt && found.Czxid != _replaced && !_claims.IsOfAnother(this, found.Czxid);
-
-    /// <summary>Whether it was created in a session, or may have been.</summary>
-    public bool WasCreatedIn(SessionId session) => _sessions.Contains(session);
+    /// <summary>What is known of a znode that was found at its path; null if there is none.</summary>
+    public PresenceRule.Sight SightOf(Stat? found, SessionId session, bool hasWantedData) => new(
+        found, session, Created, found is { } one && MayBeMine(one), hasWantedData, terms.Yields, _sessions.Contains)
+    {
+        IsLeftOver = found is { } old && IsLeftOver(old),
+    };
 
     /// <summary>Creates it, in place of an earlier one if there is one.</summary>
     /// <param name="replaced">The earlier znode; null if there is none.</param>
@@ -136,15 +136,23 @@ internal sealed class OwnZnode(ICoordinationClient client, ZPath path, PresentZn
         }
     }
 
-    /// <summary>The znode is deleted, and its name is free for another presence of this client.</summary>
-    public void Forget() => _claims.Forget(this);
+    /// <summary>Its presence begins.</summary>
+    public void Begin() => _claims.Add(this);
+
+    /// <summary>Its presence is over, and its name is free for another presence of this client.</summary>
+    /// <param name="mayBeLeft">Whether its znode may still be there.</param>
+    public void Forget(bool mayBeLeft) => _claims.Forget(this, mayBeLeft);
+
+    /// <summary>Whether a znode of the present session may come from a creation that was not answered.</summary>
+    private bool MayBeMine(in Stat found) =>
+        _isInDoubt && found.Czxid != _replaced && !_claims.IsOfAnother(this, found.Czxid);
 
     /// <summary>
     /// Whether a znode of the present session has no owner any more. Its owner ended while the session was lapsed, and
     /// the session kept the znode because this one wanted the name.
     /// </summary>
     private bool IsLeftOver(in Stat found) =>
-        found.Czxid == _replaced && !_claims.IsOfAnother(this, found.Czxid);
+        (found.Czxid == _replaced || _claims.MayBeLeft(this)) && !_claims.IsOfAnother(this, found.Czxid);
 
     private async ValueTask<Stat> WriteAsync(Stat? replaced, byte[] data, CancellationToken cancellationToken)
     {

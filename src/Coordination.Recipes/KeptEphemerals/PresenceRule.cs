@@ -42,6 +42,8 @@ internal static class PresenceRule
             return sight.HasWantedData ? Step.Keep : Step.Set;
         if (isOfThisSession && sight.MayBeMine)
             return Step.Adopt;
+        if (isOfThisSession && sight.IsLeftOver)
+            return Step.Replace;
         // The znode of an older session is about to vanish with that session (CURATOR-498).
         bool isAnOlderSessionsOwn = !isOfThisSession && sight.IsOwnSession(found.EphemeralOwner);
         if (isAnOlderSessionsOwn)
@@ -70,5 +72,9 @@ internal static class PresenceRule
         bool MayBeMine,
         bool HasWantedData,
         bool Yields,
-        Func<SessionId, bool> IsOwnSession);
+        Func<SessionId, bool> IsOwnSession)
+    {
+        /// <summary>Whether a znode of the present session is of a presence that has ended.</summary>
+        public bool IsLeftOver { get; init; }
+    }
 }

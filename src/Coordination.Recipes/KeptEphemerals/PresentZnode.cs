@@ -136,6 +136,7 @@ internal sealed partial class PresentZnode : IAsyncDisposable
         // What one session is told here holds for all sessions of the client.
         var client = _client.Session as IHoldingSession;
         int since = client?.Keep(Path) ?? 0;
+        _own.Begin();
         bool isLeft;
         try
         {
@@ -146,9 +147,7 @@ internal sealed partial class PresentZnode : IAsyncDisposable
             client?.Forget(Path, since);
         }
 
-        if (isLeft)
-            await LeaveAsync().ConfigureAwait(false);
-        _own.Forget();
+        _own.Forget(mayBeLeft: isLeft && !await TryLeaveAsync().ConfigureAwait(false));
     }
 
     /// <summary>Takes step after step until it is over; answers whether the znode is to be deleted.</summary>
@@ -203,9 +202,8 @@ internal sealed partial class PresentZnode : IAsyncDisposable
             using var watches = new WatchSet(_client);
             ZNode? found = await watches.ReadAsync(Path, _stop.Token).ConfigureAwait(false);
             ICoordinationSession session = _client.Session;
-            PresenceRule.Step step = PresenceRule.Decide(new PresenceRule.Sight(
-                found?.Stat, session.Id, _own.Created, found is { } one && _own.MayBeMine(one.Stat),
-                found is { } read && read.Data.Span.SequenceEqual(wanted.Data), _terms.Yields, _own.WasCreatedIn));
+            bool hasWantedData = found is { } read && read.Data.Span.SequenceEqual(wanted.Data);
+            PresenceRule.Step step = PresenceRule.Decide(_own.SightOf(found?.Stat, session.Id, hasWantedData));
             await DoAsync(step, found, wanted, session, watches).ConfigureAwait(false);
             return step != PresenceRule.Step.GiveUp;
         }
@@ -344,11 +342,14 @@ internal sealed partial class PresentZnode : IAsyncDisposable
             $"'{Path}' was taken over by a later registration of the same name."));
     }
 
-    private async ValueTask LeaveAsync()
+    /// <summary>Deletes the znode; false if it may still be there.</summary>
+    private async ValueTask<bool> TryLeaveAsync()
     {
+        bool isGone = false;
         try
         {
             await _own.DeleteAsync(_client.Session).ConfigureAwait(false);
+            isGone = true;
         }
         catch (Exception over) when (over is CoordinationException or OperationCanceledException
             or ObjectDisposedException)
@@ -357,6 +358,7 @@ internal sealed partial class PresentZnode : IAsyncDisposable
         }
 
         _wishes.End(new ObjectDisposedException(nameof(PresentZnode)));
+        return isGone;
     }
 
     /// <summary>Choices for a znode that is kept.</summary>

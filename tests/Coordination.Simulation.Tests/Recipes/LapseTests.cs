@@ -96,6 +96,34 @@ public sealed class LapseTests
             simulation.Check.MutualExclusion();
         });
 
+    /// <summary>The session keeps the znode for the second, which ends before it has seen the znode.</summary>
+    [Fact]
+    public Task A_member_that_could_not_leave_is_removed_by_a_successor_that_gives_up() =>
+        Testing.Simulation.SweepAsync(Seeds, async simulation =>
+        {
+            simulation.InMemory();
+            await simulation.Spawn("member", async process =>
+            {
+                Group group = process.Client.Group("/members");
+                GroupMembership first = await group.JoinAsync("me");
+                ICoordinationSession before = process.Client.Session;
+                using var cancel = new CancellationTokenSource();
+                simulation.Partition(process);
+                Task second = group.JoinAsync("me", default, cancel.Token).AsTask();
+                await first.DisposeAsync();
+                simulation.Heal(process);
+
+                while (process.Client.State != ConnectionState.Connected)
+                    await process.TimeProvider.DelayAsync(TimeSpan.FromMilliseconds(0.05));
+                cancel.Cancel();
+                await Assert.ThrowsAnyAsync<OperationCanceledException>(() => second);
+                await process.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+
+                Assert.Equal(before.Id, process.Client.Session.Id);
+                Assert.Empty(await process.Client.GetEphemeralsAsync("/members"));
+            }).Ended;
+        });
+
     private static async Task WaitForDutyAsync(SimulatedProcess process, bool isTaken)
     {
         while (await process.Client.ExistsAsync("/duty") is not null != isTaken)

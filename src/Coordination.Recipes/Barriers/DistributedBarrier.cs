@@ -35,54 +35,14 @@ public sealed class DistributedBarrier
     /// <summary>Closes the barrier. It may be closed already.</summary>
     /// <exception cref="RequestRejectedException">The client has no right to create the znode
     /// (<see cref="ErrorCode.NoAuth"/>).</exception>
-    public async ValueTask CloseAsync(CancellationToken cancellationToken = default)
-    {
-        while (true)
-        {
-            try
-            {
-                await _client.CreateAsync(Path, cancellationToken: cancellationToken).ConfigureAwait(false);
-                return;
-            }
-            catch (RequestRejectedException closed) when (closed.Code == ErrorCode.NodeExists)
-            {
-                return;
-            }
-            catch (RequestRejectedException missing) when (missing.Code == ErrorCode.NoNode)
-            {
-                await ContainerParent.EnsureAsync(_client, Path.Parent, cancellationToken).ConfigureAwait(false);
-            }
-            catch (Exception unknown) when (unknown is OutcomeUnknownException or SessionExpiredException)
-            {
-                // Once more: closing twice is closing.
-                await PassingRefusal.PassFailureAsync(_client, unknown, cancellationToken).ConfigureAwait(false);
-            }
-        }
-    }
+    public ValueTask CloseAsync(CancellationToken cancellationToken = default) =>
+        RepeatAsync(TryCloseAsync, cancellationToken);
 
     /// <summary>Opens the barrier, so that all processes that wait go on. It may be open already.</summary>
     /// <exception cref="RequestRejectedException">The client has no right to delete the znode
     /// (<see cref="ErrorCode.NoAuth"/>), or there are znodes below it (<see cref="ErrorCode.NotEmpty"/>).</exception>
-    public async ValueTask OpenAsync(CancellationToken cancellationToken = default)
-    {
-        while (true)
-        {
-            try
-            {
-                await _client.DeleteAsync(Path, cancellationToken: cancellationToken).ConfigureAwait(false);
-                return;
-            }
-            catch (RequestRejectedException open) when (open.Code == ErrorCode.NoNode)
-            {
-                return;
-            }
-            catch (Exception unknown) when (unknown is OutcomeUnknownException or SessionExpiredException)
-            {
-                // Once more. Another process may have closed the barrier meanwhile, but it was open in between.
-                await PassingRefusal.PassFailureAsync(_client, unknown, cancellationToken).ConfigureAwait(false);
-            }
-        }
-    }
+    public ValueTask OpenAsync(CancellationToken cancellationToken = default) =>
+        RepeatAsync(TryOpenAsync, cancellationToken);
 
     /// <summary>Waits until the barrier is open; returns at once if it is.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
@@ -115,6 +75,60 @@ public sealed class DistributedBarrier
             await watches.FiredAsync(token).ConfigureAwait(false);
             return PlantedBugs.IsOn(PlantedRecipeBugs.PassesWhenWoken);
         }
+    }
+
+    // Closing twice is closing. If another process closes the barrier between two openings, it was open in between.
+    private async ValueTask RepeatAsync(
+        Func<CancellationToken, ValueTask<bool>> attempt, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                if (await attempt(cancellationToken).ConfigureAwait(false))
+                    return;
+            }
+            catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
+            {
+                await PassingRefusal.PassAsync(_client, cancellationToken).ConfigureAwait(false);
+            }
+            catch (Exception unknown) when (unknown is OutcomeUnknownException or SessionExpiredException)
+            {
+                await PassingRefusal.PassFailureAsync(_client, unknown, cancellationToken).ConfigureAwait(false);
+            }
+        }
+    }
+
+    private async ValueTask<bool> TryCloseAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await _client.CreateAsync(Path, cancellationToken: cancellationToken).ConfigureAwait(false);
+            return true;
+        }
+        catch (RequestRejectedException closed) when (closed.Code == ErrorCode.NodeExists)
+        {
+            return true;
+        }
+        catch (RequestRejectedException missing) when (missing.Code == ErrorCode.NoNode)
+        {
+            await ContainerParent.EnsureAsync(_client, Path.Parent, cancellationToken).ConfigureAwait(false);
+            return false;
+        }
+    }
+
+    private async ValueTask<bool> TryOpenAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await _client.DeleteAsync(Path, cancellationToken: cancellationToken).ConfigureAwait(false);
+        }
+        catch (RequestRejectedException open) when (open.Code == ErrorCode.NoNode)
+        {
+            // It is open already.
+        }
+
+        return true;
     }
 
     private static bool IsPassed(Zxid? closed, Zxid? now)

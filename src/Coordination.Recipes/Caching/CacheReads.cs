@@ -22,7 +22,7 @@ internal sealed class CacheReads(
     private readonly CancellationTokenSource _stop =
         CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
     private readonly Queue<(CacheBatch Batch, Task<CacheBatch.Answer> Answer)> _open = new();
-    private Queue<CacheBatch> _unsent = new(); // Empty, unless the server has refused a batch.
+    private readonly List<CacheBatch> _unsent = []; // Empty, unless the server has refused a batch.
 
     public int Count => _open.Count + _unsent.Count;
 
@@ -34,7 +34,7 @@ internal sealed class CacheReads(
 
     public void Ask(CacheBatch batch)
     {
-        _unsent.Enqueue(batch);
+        _unsent.Add(batch);
         Send();
     }
 
@@ -73,7 +73,7 @@ internal sealed class CacheReads(
             catch (RequestRejectedException busy) when (
                 busy.Code == ErrorCode.ThrottledOp && throttled < MostThrottledInRow)
             {
-                _unsent = new([.. _open.Select(static open => open.Batch), .. _unsent]);
+                _unsent.InsertRange(0, _open.Select(static open => open.Batch));
                 await DropAllAsync().ConfigureAwait(false);
                 await PassingRefusal.PassAsync(client, _stop.Token).ConfigureAwait(false);
                 Room = 1;
@@ -83,8 +83,11 @@ internal sealed class CacheReads(
 
     private void Send()
     {
-        while (_open.Count < Room && _unsent.TryDequeue(out CacheBatch? batch))
+        while (_open.Count < Room && _unsent is [var batch, ..])
+        {
+            _unsent.RemoveAt(0);
             _open.Enqueue((batch, SendAsync(batch)));
+        }
     }
 
     private Task<CacheBatch.Answer> SendAsync(CacheBatch batch) =>

@@ -185,7 +185,7 @@ internal sealed partial class PartitionMember(
         await all.ConfigureAwait(false);
     }
 
-    /// <summary>Begins the work on each shard in whose line the member is the first, and leaves the others.</summary>
+    /// <summary>Begins the work on a shard if the member is first in its line. Otherwise it leaves that line.</summary>
     private async ValueTask BeginFirstAsync(List<(int Shard, Contender Mine)> entered, CancellationToken stop)
     {
         try

@@ -77,7 +77,7 @@ internal sealed class ItemCompletion(
             {
                 return false;
             }
-            catch (RequestRejectedException busy) when (mayBeDone && PassingRefusal.IsOfLook(busy))
+            catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
             {
                 await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
             }
@@ -101,6 +101,10 @@ internal sealed class ItemCompletion(
             {
                 return await counter.ChangeAsync(CounterChange.None, this, mark, cancellationToken)
                     .ConfigureAwait(false) is not null;
+            }
+            catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
+            {
+                await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
             }
             catch (OutcomeUnknownException unknown)
             {

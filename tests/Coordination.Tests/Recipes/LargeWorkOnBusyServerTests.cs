@@ -1,9 +1,11 @@
+using Coordination.Recipes.Barriers;
 using Coordination.Recipes.Caching;
 using Coordination.Recipes.Containers.Instances;
 using Coordination.Recipes.Containers.Records;
 using Coordination.Recipes.Election;
 using Coordination.Recipes.Locks;
 using Coordination.Recipes.Placement;
+using Coordination.Recipes.Queues;
 using Coordination.Recipes.Snapshots;
 using Coordination.Recipes.VirtualIp.Ownership;
 using Coordination.Requests;
@@ -109,11 +111,44 @@ public sealed class LargeWorkOnBusyServerTests
     public void The_services_of_all_hosts_are_searched_for_records()
     {
         Fill(Path, 20);
+        ZPath record = _world.Finish(_other.CreateAsync(Path / "17" / "host~0123456789ab"));
         RefuseEveryThird<GetChildrenRequest>();
 
         var finder = new RecordFinder(_client, new ContainerPaths(Path), "host");
 
-        Assert.Empty(Finish(finder.FindAsync(CancellationToken.None)));
+        Assert.Equal(record, Assert.Single(Finish(finder.FindAsync(CancellationToken.None))).Path);
+    }
+
+    [Fact]
+    public void A_barrier_is_closed_and_opened()
+    {
+        int writes = 0;
+        _server.Refuses = request =>
+            request is CreateRequest or DeleteRequest && ++writes % 2 == 1 ? ErrorCode.ThrottledOp : null;
+
+        Finish(_client.Barrier(Path).CloseAsync());
+        Stat? closed = _world.Finish(_other.ExistsAsync(Path));
+        Finish(_client.Barrier(Path).OpenAsync());
+
+        Assert.NotNull(closed);
+        Assert.Null(_world.Finish(_other.ExistsAsync(Path)));
+    }
+
+    [Theory, InlineData(1), InlineData(2)]
+    public void An_item_is_put_and_completed(int attempt)
+    {
+        DistributedQueue queue = _client.Queue(Path);
+        int transactions = 0;
+        _server.Refuses = request => request is MultiRequest && ++transactions % 2 == 1 ? ErrorCode.ThrottledOp : null;
+
+        Finish(queue.PutAsync("once"));
+        if (attempt == 2)
+            Finish(Finish(queue.TakeAsync()).DisposeAsync());
+        QueueItem item = Finish(queue.TakeAsync());
+
+        Assert.Equal(attempt, item.Attempt);
+        Assert.True(Finish(item.CompleteAsync()));
+        Assert.Null(_world.Finish(_other.Queue(Path).TryTakeAsync()));
     }
 
     [Fact]
@@ -165,6 +200,12 @@ public sealed class LargeWorkOnBusyServerTests
     {
         PassUntil(() => call.IsCompleted);
         return call.GetAwaiter().GetResult();
+    }
+
+    private void Finish(ValueTask call)
+    {
+        PassUntil(() => call.IsCompleted);
+        call.GetAwaiter().GetResult();
     }
 
     private void PassUntil(Func<bool> isDone)

@@ -35,7 +35,7 @@ internal sealed class ConsumerWorld(Testing.Simulation simulation)
     {
         DistributedQueue queue = process.Client.Queue(Path, new QueueOptions { MostAttempts = 3 });
         _putting.Add(process);
-        Task putting = PutAsync(process, queue, random.Fork("put"));
+        Task putting = PutAsync(frame, process, queue, random.Fork("put"));
         while (!frame.IsPeace || _putting.Exists(static other => !other.IsCrashed) || !await IsAllDoneAsync(process))
         {
             await ConsumeAsync(frame, process, queue, random);
@@ -46,14 +46,22 @@ internal sealed class ConsumerWorld(Testing.Simulation simulation)
         await putting;
     }
 
-    private async Task PutAsync(SimulatedProcess process, DistributedQueue queue, SeededRandom random)
+    private async Task PutAsync(
+        RecipeWorld frame, SimulatedProcess process, DistributedQueue queue, SeededRandom random)
     {
         for (int i = 0; i < ItemsEach; i++)
         {
             await process.TimeProvider.DelayAsync(random.NextTime(TimeSpan.Zero, 8 * Second));
             string name = $"{process.Name}.{(random.Chance(0.3) ? Poison : "item")}.{i}";
-            await queue.PutAsync(name);
-            _put.Add(name);
+            try
+            {
+                await queue.PutAsync(name);
+                _put.Add(name);
+            }
+            catch (OutcomeUnknownException) when (frame.IsCrowd)
+            {
+                // So many others have written that the queue has forgotten this put. It may be there or not.
+            }
         }
 
         _putting.Remove(process);

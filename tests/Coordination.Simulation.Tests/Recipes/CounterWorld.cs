@@ -9,7 +9,7 @@ namespace Coordination.Simulation.Tests.Recipes;
 /// added, but for what nobody can know. Everybody takes ids: no two get the same. Everybody raises a shared value by
 /// what was seen of it: no change is lost.
 /// </summary>
-internal sealed class CounterWorld(Testing.Simulation simulation)
+internal sealed class CounterWorld(Testing.Simulation simulation, RecipeWorld frame)
 {
     private static readonly ZPath Path = RecipeWorld.Root / "counter";
     private static readonly ZPath Ids = RecipeWorld.Root / "ids";
@@ -26,8 +26,9 @@ internal sealed class CounterWorld(Testing.Simulation simulation)
 
     public static Task RunAsync(Testing.Simulation simulation)
     {
-        var world = new CounterWorld(simulation);
-        return new RecipeWorld(simulation).RunAsync(world.TakePartAsync, world.CheckParts);
+        var frame = new RecipeWorld(simulation);
+        var world = new CounterWorld(simulation, frame);
+        return frame.RunAsync(world.TakePartAsync, world.CheckParts);
     }
 
     private async Task TakePartAsync(SimulatedProcess process, SeededRandom random)
@@ -41,7 +42,8 @@ internal sealed class CounterWorld(Testing.Simulation simulation)
         while (_adding.Exists(other => !other.IsCrashed))
             await process.TimeProvider.DelayAsync(Second);
 
-        long value = await counter.GetAsync(ReadConsistency.Linearizable);
+        long value =
+            await BusyServer.RepeatAsync(process, () => counter.GetAsync(ReadConsistency.Linearizable));
         if (value < _known || value > _known + _maybe)
             simulation.Fail($"The counter is {value}; {_known} was added for sure, and perhaps {_maybe} more.");
     }
@@ -55,7 +57,7 @@ internal sealed class CounterWorld(Testing.Simulation simulation)
             _maybe += delta; // Also for ever, where it crashes meanwhile.
             try
             {
-                long sum = await counter.AddAsync(delta);
+                long sum = await BusyServer.RepeatAsync(process, () => counter.AddAsync(delta));
                 _maybe -= delta;
                 _known += delta;
                 if (!_parts.TryAdd(sum, delta))
@@ -63,8 +65,9 @@ internal sealed class CounterWorld(Testing.Simulation simulation)
             }
             catch (OutcomeUnknownException)
             {
-                // Nobody else writes the znode, and there are fewer writers than marks.
-                simulation.Fail($"{process} was left in doubt, where it could be found out.");
+                // Nobody else writes the znode, and only a crowd has more writers than marks.
+                if (!frame.IsCrowd)
+                    simulation.Fail($"{process} was left in doubt, where it could be found out.");
             }
         }
     }
@@ -76,7 +79,7 @@ internal sealed class CounterWorld(Testing.Simulation simulation)
         for (int i = 0; i < 6; i++)
         {
             await process.TimeProvider.DelayAsync(random.NextTime(TimeSpan.Zero, 5 * Second));
-            long id = await generator.NextAsync();
+            long id = await BusyServer.RepeatAsync(process, () => generator.NextAsync());
             if (id <= last || !_ids.Add(id))
                 simulation.Fail($"{process} was given the id {id} after {last}, which is not new.");
             last = id;
@@ -91,9 +94,10 @@ internal sealed class CounterWorld(Testing.Simulation simulation)
             await process.TimeProvider.DelayAsync(random.NextTime(TimeSpan.Zero, 3 * Second));
             try
             {
-                VersionedValue seen = await shared.GetAsync();
+                VersionedValue seen = await BusyServer.RepeatAsync(process, () => shared.GetAsync());
                 int next = seen.IsAbsent ? 1 : BitConverter.ToInt32(seen.Data.Span) + 1;
-                bool isSet = await shared.TrySetAsync(seen, BitConverter.GetBytes(next)) is not null;
+                byte[] data = BitConverter.GetBytes(next);
+                bool isSet = await BusyServer.RepeatAsync(process, () => shared.TrySetAsync(seen, data)) is not null;
                 if (isSet && !_raised.Add(next))
                     simulation.Fail($"{process} and another have both raised the value to {next}.");
             }

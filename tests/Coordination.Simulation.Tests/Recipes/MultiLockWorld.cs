@@ -25,7 +25,7 @@ internal sealed class MultiLockWorld(Testing.Simulation simulation)
             MultiLease? lease = random.Next(4) switch
             {
                 0 => await locks.TryAcquireAsync(random.NextTime(TimeSpan.Zero, 10 * Second)),
-                1 => await locks.TryAcquireAsync(),
+                1 => await BusyServer.RepeatAsync(process, () => locks.TryAcquireAsync()),
                 _ => await locks.AcquireAsync(),
             };
             if (lease is null)

@@ -59,7 +59,7 @@ internal sealed class MutexWorld(Testing.Simulation simulation)
             case 0:
                 return await mutex.TryAcquireAsync(random.NextTime(TimeSpan.Zero, 10 * Second));
             case 1:
-                return await mutex.TryAcquireAsync();
+                return await BusyServer.RepeatAsync(process, () => mutex.TryAcquireAsync());
             case 2:
                 using (CancellationTokenSource sometime = RecipeWorld.CancelSometime(process, random))
                 {

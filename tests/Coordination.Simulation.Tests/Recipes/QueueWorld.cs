@@ -111,7 +111,8 @@ internal sealed class QueueWorld(Testing.Simulation simulation)
             try
             {
                 QueueItem? item = random.Chance(0.2)
-                    ? await queue.TryTakeAsync(cancel.Token) : await queue.TakeAsync(cancel.Token);
+                    ? await BusyServer.RepeatAsync(process, () => queue.TryTakeAsync(cancel.Token))
+                    : await queue.TakeAsync(cancel.Token);
                 if (item is not null)
                     await WorkAsync(frame, process, random, item);
             }

@@ -1,3 +1,4 @@
+using Coordination.Recipes.Internal;
 using Coordination.Testing;
 using Coordination.Work;
 
@@ -30,6 +31,9 @@ internal sealed class RecipeWorld(Testing.Simulation simulation, TimeSpan? least
     /// <summary>Whether the faults are over.</summary>
     public bool IsPeace => _isPeace;
 
+    /// <summary>Whether there are ten times as many contenders. That is more than a counter remembers.</summary>
+    public bool IsCrowd { get; } = simulation.Random.Fork("crowd").Chance(0.003);
+
     /// <param name="contend">What each contender does; it need not leave in order.</param>
     /// <param name="check">What must hold at the end.</param>
     public async Task RunAsync(Func<SimulatedProcess, SeededRandom, Task> contend, Action check)
@@ -39,7 +43,7 @@ internal sealed class RecipeWorld(Testing.Simulation simulation, TimeSpan? least
             StartEnsemble(random);
         SimulatedProcess[] contenders =
         [
-            .. Enumerable.Range(0, random.Next(2, 5)).Select(i => simulation.Spawn(
+            .. Enumerable.Range(0, random.Next(2, 5) * (IsCrowd ? 10 : 1)).Select(i => simulation.Spawn(
                 $"contender{i}", process => ContendAsync(process, contend),
                 new CoordinationClientOptions { SessionTimeout = DrawSession(random) })),
         ];
@@ -71,6 +75,7 @@ internal sealed class RecipeWorld(Testing.Simulation simulation, TimeSpan? least
     {
         Faults faults = random.Chance(0.5) ? Faults.Harsh : Faults.Default;
         faults.MaxPause = faults.MaxPartition = LongestFault;
+        BusyServer.AddTo(faults, random.Fork("busy server"));
         return faults;
     }
 
@@ -113,10 +118,14 @@ internal sealed class RecipeWorld(Testing.Simulation simulation, TimeSpan? least
         foreach (ZNode znode in await ChildrenAsync(process, Root))
         {
             ZPath path = znode.Path;
-            if (znode.Stat.EphemeralOwner != SessionId.None || (await ChildrenAsync(process, path)).Count > 0)
+            if (znode.Stat.EphemeralOwner != SessionId.None || !(await ChildrenAsync(process, path)).All(IsUnusedLine))
                 simulation.Fail($"{path} is left over when all have ended.");
         }
     }
+
+    // A writer has made it, and has crashed before it entered. A container stays until it has had a child.
+    private static bool IsUnusedLine(ZNode znode) =>
+        znode.Path.Name.SequenceEqual(WriterLine.Name) && znode.Stat.Cversion == 0;
 
     private static async Task<IReadOnlyList<ZNode>> ChildrenAsync(SimulatedProcess process, ZPath path)
     {

@@ -14,26 +14,60 @@ internal sealed class Worker(SimulatedProcess process, bool areSessionsEnded)
     public static readonly ZPath Fleeting = "/fleeting";
     public static readonly ZPath Tenants = "/tenants";
 
-    // The kinds of steps: see StepAsync. Only busy clients have one more.
-    private const int Kinds = 20;
-    private static readonly int[] BriefKinds = [1, 2, 3, 4, 5, 5, 6, 10, 15, 17, 18, 19, Kinds];
+    // A step that stands here twice is drawn twice as often.
+    private static readonly Step[] AllSteps =
+    [
+        Step.HoldLock, Step.AddOne, Step.Enqueue, Step.CreateEphemeral, Step.DeleteEphemeral, Step.Burst, Step.Transact,
+        Step.WatchData, Step.WatchChildren, Step.WatchSeveral, Step.ReadBehindOtherClient, Step.Flood,
+        Step.LeaveShortLived, Step.HandOn, Step.LiveAsTenant, Step.LookAround, Step.LookAround, Step.UseRegister,
+        Step.UseRegister, Step.UseRegister,
+    ];
+
+    private static readonly Step[] BriefSteps =
+    [
+        Step.AddOne, Step.Enqueue, Step.CreateEphemeral, Step.DeleteEphemeral, Step.Burst, Step.Burst, Step.Transact,
+        Step.ReadBehindOtherClient, Step.LookAround, Step.UseRegister, Step.UseRegister, Step.UseRegister,
+        Step.TransactWithRepeats,
+    ];
 
     private readonly SeededRandom _random = process.Simulation.Random.Fork(process.Name);
     private readonly ICoordinationClient _client = process.Client;
     private ICoordinationClient? _second;
     private int _values;
 
+    private enum Step
+    {
+        HoldLock,
+        AddOne,
+        Enqueue,
+        CreateEphemeral,
+        DeleteEphemeral,
+        Burst,
+        Transact,
+        TransactWithRepeats,
+        Flood,
+        LeaveShortLived,
+        HandOn,
+        LiveAsTenant,
+        LookAround,
+        ReadBehindOtherClient,
+        WatchData,
+        WatchChildren,
+        WatchSeveral,
+        UseRegister,
+    }
+
     private OneShotReader OneShot => new(process, _random);
 
     /// <summary>Takes steps of all kinds. Many of them last for seconds.</summary>
     public Task RunAsync(int steps, Func<bool> goesOn) =>
-        RunAsync(() => steps-- > 0 && goesOn(), restChance: 0.7, () => _random.Next(Kinds));
+        RunAsync(() => steps-- > 0 && goesOn(), restChance: 0.7, AllSteps);
 
     /// <summary>Takes only steps that wait for nothing but answers, and seldom rests.</summary>
     public Task HurryAsync(Func<bool> goesOn) =>
-        RunAsync(goesOn, restChance: 0.1, () => BriefKinds[_random.Next(BriefKinds.Length)]);
+        RunAsync(goesOn, restChance: 0.1, BriefSteps);
 
-    private async Task RunAsync(Func<bool> goesOn, double restChance, Func<int> drawKind)
+    private async Task RunAsync(Func<bool> goesOn, double restChance, Step[] steps)
     {
         _ = new LossMonitor(process).RunAsync();
         if (_random.Chance(0.4))
@@ -44,7 +78,7 @@ internal sealed class Worker(SimulatedProcess process, bool areSessionsEnded)
                 await process.TimeProvider.DelayAsync(_random.NextTime(TimeSpan.Zero, TimeSpan.FromSeconds(2)));
             try
             {
-                await StepAsync(drawKind());
+                await StepAsync(steps[_random.Next(steps.Length)]);
             }
             catch (CoordinationException)
             {
@@ -56,25 +90,26 @@ internal sealed class Worker(SimulatedProcess process, bool areSessionsEnded)
             await _second.DisposeAsync();
     }
 
-    private Task StepAsync(int kind) => kind switch
+    private Task StepAsync(Step step) => step switch
     {
-        0 => new Contender(process, _random).HoldOnceAsync(),
-        1 => AddOneAsync(),
-        2 => _client.CreateAsync(Queue / "item-", NextValue(), CreateMode.PersistentSequential).AsTask(),
-        3 => _client.CreateAsync(Ephemerals / _random.Next(4).ToString(), NextValue(), CreateMode.Ephemeral).AsTask(),
-        4 => _client.DeleteAsync(Ephemerals / _random.Next(4).ToString()).AsTask(),
-        5 => BurstAsync(),
-        6 => TransactAsync(Enumerable.Range(0, 3).Where(_ => _random.Chance(0.6))),
-        Kinds => TransactAsync(Enumerable.Range(0, 4).Select(_ => _random.Next(2))), // Some do the same twice.
-        11 => Flood.RunAsync(process, _random),
-        12 => new ShortLived(process, _random).LeaveOneAsync(),
-        13 => new Relay(process, _random, areSessionsEnded).HandOnAsync(),
-        14 => new Tenant(process, _random).LiveAsync(),
-        15 or 16 => new Reader(process, _random).LookAroundAsync(),
-        10 => ReadBehindOtherClientAsync(Registers / _random.Next(3).ToString()),
-        7 => OneShot.ReadTwiceAsync(Registers / _random.Next(3).ToString(), children: false),
-        8 => OneShot.ReadTwiceAsync(_random.Chance(0.5) ? Ephemerals : Lock, children: true),
-        9 => Task.WhenAll(Enumerable.Range(0, 3).Select(register =>
+        Step.HoldLock => new Contender(process, _random).HoldOnceAsync(),
+        Step.AddOne => AddOneAsync(),
+        Step.Enqueue => _client.CreateAsync(Queue / "item-", NextValue(), CreateMode.PersistentSequential).AsTask(),
+        Step.CreateEphemeral =>
+            _client.CreateAsync(Ephemerals / _random.Next(4).ToString(), NextValue(), CreateMode.Ephemeral).AsTask(),
+        Step.DeleteEphemeral => _client.DeleteAsync(Ephemerals / _random.Next(4).ToString()).AsTask(),
+        Step.Burst => BurstAsync(),
+        Step.Transact => TransactAsync(Enumerable.Range(0, 3).Where(_ => _random.Chance(0.6))),
+        Step.TransactWithRepeats => TransactAsync(Enumerable.Range(0, 4).Select(_ => _random.Next(2))),
+        Step.Flood => Flood.RunAsync(process, _random),
+        Step.LeaveShortLived => new ShortLived(process, _random).LeaveOneAsync(),
+        Step.HandOn => new Relay(process, _random, areSessionsEnded).HandOnAsync(),
+        Step.LiveAsTenant => new Tenant(process, _random).LiveAsync(),
+        Step.LookAround => new Reader(process, _random).LookAroundAsync(),
+        Step.ReadBehindOtherClient => ReadBehindOtherClientAsync(Registers / _random.Next(3).ToString()),
+        Step.WatchData => OneShot.ReadTwiceAsync(Registers / _random.Next(3).ToString(), children: false),
+        Step.WatchChildren => OneShot.ReadTwiceAsync(_random.Chance(0.5) ? Ephemerals : Lock, children: true),
+        Step.WatchSeveral => Task.WhenAll(Enumerable.Range(0, 3).Select(register =>
             OneShot.ReadTwiceAsync(Registers / register.ToString(), children: false))),
         _ => UseRegisterAsync(Registers / _random.Next(3).ToString()),
     };

@@ -70,7 +70,7 @@ internal static class World
         }
     }
 
-    /// <summary>Busy clients above one server, whose log may commit later. Its seeds take less time.</summary>
+    /// <summary>Busy clients use one server. In some seeds its log commits late. These seeds are quicker.</summary>
     public static Task RunWithBusyClientsAsync(Testing.Simulation simulation)
     {
         SeededRandom random = simulation.Random.Fork("kind of world");

@@ -22,6 +22,7 @@ internal static class EventIds
     public const int ImportLeftEphemeralsOut = 5016;
     public const int ImportMissesAcls = 5017;
     public const int CertificateExpires = 5018;
+    public const int ImportLogCutOff = 5019;
     public const int MembersMissing = 5020;
     public const int NoMember = 5021;
     public const int OtherDirectory = 5022;
@@ -43,6 +44,7 @@ internal static class EventIds
     public const int CatchesUp = 5045;
     public const int DiskHangs = 5046;
     public const int StoppedLate = 5047;
+    public const int SessionsStranded = 5048;
     public const int ListensEverywhere = 5060;
     public const int SendsSnapshot = 5061;
     public const int SnapshotSent = 5062;
@@ -50,4 +52,5 @@ internal static class EventIds
     public const int SnapshotReceived = 5064;
     public const int SendingStopped = 5065;
     public const int ReceivingStopped = 5066;
+    public const int SnapshotOutdated = 5067;
 }

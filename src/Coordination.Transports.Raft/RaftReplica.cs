@@ -49,7 +49,7 @@ public sealed class RaftReplica : IAsyncDisposable
     /// leader last. Do not use it to choose one process for some work, as it may change at any time: use the election
     /// recipe.
     /// </summary>
-    public bool IsLeader => Ensemble.Mode is "leader" or "standalone";
+    public bool IsLeader => Ensemble is { IsDisposed: false, Mode: "leader" or "standalone" };
 
     /// <summary>
     /// The members of the cluster, as far as this replica knows them; empty until the cluster is founded. A new member
@@ -195,7 +195,7 @@ public sealed class RaftReplica : IAsyncDisposable
     /// <param name="cancellationToken">Stops the backup. The part that was written is not usable.</param>
     /// <returns>The zxid of the last change in the backup.</returns>
     /// <exception cref="InvalidOperationException">
-    /// The replica has failed, has no majority, or is still catching up. Its data may then be old.
+    /// The replica has failed, is disposed, has no majority, or is still catching up. Its data may then be old.
     /// </exception>
     /// <example><code>
     /// await using (FileStream backup = File.Create(file))
@@ -204,6 +204,7 @@ public sealed class RaftReplica : IAsyncDisposable
     public ValueTask<Zxid> BackupAsync(Stream destination, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(destination);
+        ObjectDisposedException.ThrowIf(Ensemble.IsDisposed, this);
         return Backup.WriteAsync(Backup.CaptureIfServing(Ensemble), destination, cancellationToken);
     }
 
@@ -255,7 +256,7 @@ public sealed class RaftReplica : IAsyncDisposable
 
     /// <summary>
     /// Stops the replica. A leader first hands leadership over to another member. Then all connections are closed,
-    /// pending writes are finished, and the directory is released. With the default
+    /// and the directory is released. A write without an answer may or may not be done. With the default
     /// <see cref="EnsembleOptions.ShutdownTimeout"/>, it returns within 10 s. If the disk hangs, it logs a warning, and
     /// the directory stays locked until the disk answers.
     /// </summary>

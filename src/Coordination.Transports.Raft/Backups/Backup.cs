@@ -40,7 +40,7 @@ internal static class Backup
         for (int read; (read = await source.ReadAsync(piece, cancellationToken).ConfigureAwait(false)) > 0;)
             backup.Read(piece.AsSpan(0, read));
         ZnodeTree tree = backup.Finish();
-        FoundingTree.Write(founding, tree);
+        FoundingTree.Write(founding, tree, cancellationToken);
         return tree.LastZxid;
     }
 }

@@ -33,13 +33,22 @@ internal static class FoundingTree
     public static bool AwaitsFirstStart(IStorage storage) =>
         storage.List("").Contains(Name) && !DataDirectory.IsUsed(storage);
 
-    /// <summary>Begins the file in a claimed directory. Disposing deletes it, unless it was written.</summary>
+    /// <summary>
+    /// Begins the file in a claimed directory. Disposing deletes it, unless it was written. An earlier tree is deleted
+    /// now, or it would found the cluster if this one fails.
+    /// </summary>
     public static SnapshotFileWriter Begin(IStorage storage)
     {
         var file = new SnapshotFileWriter(storage, directory: "", UnfinishedName, Name);
         try
         {
             storage.SyncDirectory("");
+            if (storage.List("").Contains(Name))
+            {
+                storage.Delete(Name);
+                storage.SyncDirectory("");
+            }
+
             return file;
         }
         catch
@@ -61,10 +70,11 @@ internal static class FoundingTree
     }
 
     /// <summary>Writes the tree to the file of <see cref="Begin"/>. Returns when it is durable.</summary>
-    public static void Write(SnapshotFileWriter file, ZnodeTree tree)
+    public static void Write(SnapshotFileWriter file, ZnodeTree tree, CancellationToken cancellationToken = default)
     {
         tree.ForgetServers();
-        file.TryWrite(tree.Capture());
+        if (!file.TryWrite(tree.Capture(), () => cancellationToken.IsCancellationRequested))
+            throw new OperationCanceledException(cancellationToken);
         file.Commit();
     }
 

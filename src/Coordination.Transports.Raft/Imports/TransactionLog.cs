@@ -25,6 +25,12 @@ internal sealed class TransactionLog : IDisposable
     /// <summary>Whether the log ends in an incomplete transaction.</summary>
     public bool IsTorn { get; private set; }
 
+    /// <summary>
+    /// Whether the file ends without zeros. ZooKeeper keeps zeros behind the last transaction, unless that was a large
+    /// one or the log was truncated for a new leader.
+    /// </summary>
+    public bool IsCutOff { get; private set; }
+
     /// <summary>Opens a log. Returns null if its header is incomplete.</summary>
     public static TransactionLog? Open(string path)
     {
@@ -48,7 +54,8 @@ internal sealed class TransactionLog : IDisposable
     {
         transaction = default;
         Offset = _input.Position;
-        if (!_input.TryTake(sizeof(long) + sizeof(int), out ReadOnlySpan<byte> head))
+        IsCutOff = !_input.TryTake(sizeof(long) + sizeof(int), out ReadOnlySpan<byte> head);
+        if (IsCutOff)
             return false;
         long checksum = BinaryPrimitives.ReadInt64BigEndian(head);
         int length = BinaryPrimitives.ReadInt32BigEndian(head[sizeof(long)..]);
@@ -58,7 +65,8 @@ internal sealed class TransactionLog : IDisposable
             throw Damaged($"has the invalid length {length}");
 
         // The end mark is read in the same call, because another call would reuse the buffer.
-        IsTorn = !_input.TryTake(length + 1, out ReadOnlySpan<byte> bytes) || bytes[^1] != End;
+        IsCutOff = !_input.TryTake(length + 1, out ReadOnlySpan<byte> bytes);
+        IsTorn = IsCutOff || bytes[^1] != End;
         if (IsTorn)
             return false;
         transaction = bytes[..^1];

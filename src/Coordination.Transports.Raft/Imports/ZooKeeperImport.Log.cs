@@ -19,6 +19,13 @@ internal sealed partial class ZooKeeperImport
         public static partial void Torn(ILogger logger, string path, long offset);
 
         [LoggerMessage(
+            EventIds.ImportLogCutOff,
+            LogLevel.Warning,
+            "{Path} does not end with zeros, so it may have been copied in part. Compare its length with that of the "
+            + "original. Writes after {Last} are missing if they differ.")]
+        public static partial void CutOff(ILogger logger, string path, Zxid last);
+
+        [LoggerMessage(
             EventIds.ImportMissesTransactions,
             LogLevel.Warning,
             "Transactions are missing between {Before} and {After}, the next one in {Path}.")]

@@ -93,11 +93,18 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
     private void ReadLog(ImportedTree tree, string path, long snapshot, bool isLast)
     {
         using TransactionLog? log = TransactionLog.Open(path);
-        if (log is null && isLast)
-            return; // ZooKeeper stopped before it wrote the header.
-        if (log is null)
+        if (log is null && !isLast)
             throw new StorageException(StorageFault.Damaged, $"{path} is damaged: it ends within its header.");
+        if (log is not null)
+            Apply(log, tree, path, snapshot);
 
+        // ZooKeeper may have stopped at such a moment, and starts from the file. But an interrupted copy is likelier.
+        if (isLast && log is not { IsCutOff: false })
+            Log.CutOff(logger, path, new Zxid(_zxid));
+    }
+
+    private void Apply(TransactionLog log, ImportedTree tree, string path, long snapshot)
+    {
         var transactions = new Transactions(tree);
         while (log.TryRead(out ReadOnlySpan<byte> transaction))
         {

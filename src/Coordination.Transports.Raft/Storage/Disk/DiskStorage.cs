@@ -43,7 +43,7 @@ internal sealed class DiskStorage(string root) : IStorage
     });
 
     public IStorageFile Create(string name) => Do(name, "created", path =>
-        new DiskFile(OpenHandle(path, FileMode.Create), path, Spares));
+        new DiskFile(CreateHandle(path), path, Spares));
 
     public IStorageFile Reuse(string name) =>
         Spares.TryTake(Locate(name)) is { } file ? new DiskFile(file, Locate(name), Spares) : Create(name);
@@ -147,6 +147,19 @@ internal sealed class DiskStorage(string root) : IStorage
             throw;
         }
     });
+
+    // A mount point may be open to all users, and a restored tree lies right in it. Only a FileStream can set the mode
+    // as it creates the file. Without a buffer it owns nothing but the handle.
+    private static SafeFileHandle CreateHandle(string path) => OperatingSystem.IsWindows()
+        ? OpenHandle(path, FileMode.Create)
+        : new FileStream(path, new FileStreamOptions
+        {
+            Mode = FileMode.Create,
+            Access = FileAccess.ReadWrite,
+            Share = Shared,
+            BufferSize = 0,
+            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+        }).SafeFileHandle;
 
     private static void Make(string path)
     {

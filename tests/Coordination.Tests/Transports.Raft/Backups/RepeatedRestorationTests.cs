@@ -9,6 +9,8 @@ namespace Coordination.Tests.Transports.Raft.Backups;
 /// <summary>The first start after a restoration fails, and the operator repeats both.</summary>
 public sealed class RepeatedRestorationTests : IDisposable
 {
+    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
     private readonly string _folder = Directory.CreateTempSubdirectory("coordination-repeated-").FullName;
     private readonly TcpListener _taken = new(IPAddress.Loopback, 0);
 
@@ -73,6 +75,42 @@ public sealed class RepeatedRestorationTests : IDisposable
         IOException refused = await Assert.ThrowsAnyAsync<IOException>(RestoreAsync);
 
         Assert.Contains("has joined no cluster", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_restoration_that_fails_does_not_leave_the_one_before()
+    {
+        await SaveAsync();
+        await RestoreAsync();
+        File.WriteAllBytes(BackupFile, File.ReadAllBytes(BackupFile)[..^1]);
+
+        await Assert.ThrowsAnyAsync<IOException>(RestoreAsync);
+
+        Assert.Empty(Directory.GetFiles(Data, "founding*"));
+    }
+
+    [Fact]
+    public async Task Only_its_owner_may_read_what_was_restored_into_an_open_directory()
+    {
+        if (OperatingSystem.IsWindows())
+            throw TestPlatform.Needs("Linux or macOS");
+        await SaveAsync();
+        Directory.CreateDirectory(Data);
+
+        await RestoreAsync();
+
+        Assert.Equal(OwnerOnly, File.GetUnixFileMode(Path.Combine(Data, "founding")));
+    }
+
+    [Fact]
+    public async Task A_replica_that_is_disposed_leads_no_more_and_makes_no_backup()
+    {
+        RaftReplica replica = Start();
+
+        await replica.DisposeAsync();
+
+        Assert.False(replica.IsLeader);
+        await Assert.ThrowsAsync<ObjectDisposedException>(async () => await replica.BackupAsync(Stream.Null));
     }
 
     private RaftReplica Start(params RaftPeer[] peers) => RaftReplica.Start(new() { Directory = Data, Peers = peers });

@@ -1,5 +1,6 @@
 using Coordination.Tests.Ensemble;
 using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Imports;
 
 namespace Coordination.Tests.Transports.Raft.Imports;
 
@@ -34,11 +35,27 @@ public sealed class MissingTransactionsTests : IDisposable
     [Fact]
     public void Logs_that_end_before_the_snapshot_are_warned_of()
     {
-        File.WriteAllBytes(Path.Combine(_files.Folder, "log.1"), []);
+        _files.WriteLog();
 
         RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
 
         Assert.Contains("dataLogDir", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_log_that_was_copied_in_part_is_warned_of_wherever_it_ends()
+    {
+        _files.Create(0x65, "/a");
+        _files.Create(0x66, "/b");
+        byte[] whole = File.ReadAllBytes(_files.LogPath);
+
+        for (int length = whole.Length; length >= 0; length--)
+        {
+            File.WriteAllBytes(_files.LogPath, whole[..length]);
+            new ZooKeeperImport(_log).Read(_files.Folder, logDirectory: null);
+
+            Assert.Equal(whole.Length - length, _log.Lines.Count(line => line.Id == EventIds.ImportLogCutOff));
+        }
     }
 
     [Theory]

@@ -11,6 +11,7 @@ internal sealed class ZooKeeperFiles : IDisposable
     public const long SnapshotZxid = 0x64;
 
     private const long OpenAcl = -1;
+    private const int PaddingBytes = 12; // The least zeros that end a log.
 
     private readonly MemoryStream _log = new();
 
@@ -19,6 +20,8 @@ internal sealed class ZooKeeperFiles : IDisposable
         [new(""), new("/zookeeper"), new("/zookeeper/config"), new("/zookeeper/quota")];
 
     public string Folder { get; } = Directory.CreateTempSubdirectory("coordination-zookeeper-").FullName;
+
+    public string LogPath => Path.Combine(Folder, "log.1");
 
     public void Dispose()
     {
@@ -40,6 +43,10 @@ internal sealed class ZooKeeperFiles : IDisposable
         file.AddRange([.. Int64(Adler32.Of([.. file])), .. Text("/")]);
         File.WriteAllBytes(Path.Combine(Folder, $"snapshot.{SnapshotZxid:x}"), [.. file]);
     }
+
+    /// <summary>Writes the log with the transactions so far.</summary>
+    public void WriteLog() => File.WriteAllBytes(
+        LogPath, [.. "ZKLG"u8, .. Int32(2), .. Int64(0), .. _log.ToArray(), .. new byte[PaddingBytes]]);
 
     /// <summary>Logs the creation of a persistent znode that everybody may read.</summary>
     public void Create(long zxid, string path) => Log(
@@ -66,7 +73,7 @@ internal sealed class ZooKeeperFiles : IDisposable
         // The header has the session, the xid, the zxid, the time and the type.
         byte[] all = [.. Int64(1), .. Int32(1), .. Int64(zxid), .. Int64(0), .. Int32((int)type), .. record];
         _log.Write([.. Int64(Adler32.Of(all)), .. Int32(all.Length), .. all, (byte)'B']);
-        File.WriteAllBytes(Path.Combine(Folder, "log.1"), [.. "ZKLG"u8, .. Int32(2), .. Int64(0), .. _log.ToArray()]);
+        WriteLog();
     }
 
     /// <summary>A znode without data. Only the open ACL is in the snapshot.</summary>

@@ -149,9 +149,10 @@ public sealed class RaftReplicaOptions : EnsembleOptions
 
     /// <summary>
     /// Returns the address of a member by its number, as <c>host:port</c>; null if it does not know it. It is called
-    /// before each connection to the member, and the addresses of <see cref="Peers"/> are tried after it. It may block
-    /// for a moment. Host names need no such function, as they are resolved again for each connection. Certificates
-    /// must have the host names of <see cref="Peers"/>, unless the member has dialled this replica. Default: null.
+    /// before each connection to the member, and the addresses of <see cref="Peers"/> are tried after it. If it blocks
+    /// for more than 2 s, the known addresses are used until it returns. Host names need no such function, as they are
+    /// resolved again for each connection. Certificates must have the host names of <see cref="Peers"/>, unless the
+    /// member has dialled this replica. Default: null.
     /// </summary>
     public Func<byte, string?>? FindAddress { get; set; }
 

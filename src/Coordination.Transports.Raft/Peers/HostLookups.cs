@@ -15,18 +15,14 @@ namespace Coordination.Transports.Raft.Peers;
 /// <param name="resolve">Resolves a name, and may block.</param>
 internal sealed class HostLookups(IWorkScheduler scheduler, TimeSpan patience, Func<string, IPAddress[]> resolve)
 {
-    private readonly Dictionary<string, Lookup> _running = [];
+    private readonly Dictionary<string, BlockingCall<IPAddress[]>> _running = [];
 
     /// <summary>Returns the addresses of a host. Only one thread may call this at a time.</summary>
     /// <exception cref="SocketException">The name cannot be resolved, or not in time.</exception>
     public IPAddress[] Find(string host)
     {
-        if (!_running.TryGetValue(host, out Lookup? lookup))
-        {
-            lookup = new Lookup(host, resolve);
-            _running.Add(host, lookup);
-            scheduler.PostApart(lookup);
-        }
+        if (!_running.TryGetValue(host, out BlockingCall<IPAddress[]>? lookup))
+            _running.Add(host, lookup = new(scheduler, () => resolve(host)));
 
         if (!lookup.HasEnded(patience))
         {
@@ -37,30 +33,5 @@ internal sealed class HostLookups(IWorkScheduler scheduler, TimeSpan patience, F
 
         _running.Remove(host);
         return lookup.TakeResult();
-    }
-
-    private sealed class Lookup(string host, Func<string, IPAddress[]> resolve) : IThreadPoolWorkItem
-    {
-        private readonly ManualResetEventSlim _ended = new();
-        private IPAddress[] _found = [];
-        private Exception? _failure;
-
-        public bool HasEnded(TimeSpan patience) => _ended.Wait(patience);
-
-        public IPAddress[] TakeResult() => _failure is { } failure ? throw failure : _found;
-
-        public void Execute()
-        {
-            try
-            {
-                _found = resolve(host);
-            }
-            catch (Exception failure)
-            {
-                _failure = failure; // Thrown to the link, which logs it.
-            }
-
-            _ended.Set();
-        }
     }
 }

@@ -33,6 +33,7 @@ internal static class PeerHandshake
     private const int NonceAt = ClusterAt + GuidBytes;
     private const int HelloBytes = NonceAt + 32;
     private const int ProofBytes = HMACSHA256.HashSizeInBytes;
+    private const string WrongSecret = "it does not know the secret of this cluster";
 
     /// <summary>Authenticates the dialled replica, and returns its hello.</summary>
     /// <exception cref="IOException">
@@ -52,7 +53,12 @@ internal static class PeerHandshake
         RequireCommonVersion(other);
         if (other[FromAt] != to || other[ToAt] != self.Replica.ReplicaId)
             throw new IOException($"replica {other[FromAt]} answers there instead of replica {to}");
-        Require(answer[HelloBytes..], secret, accepted, other, own);
+        if (!IsProof(answer[HelloBytes..], secret, accepted, other, own))
+        {
+            stream.Write(new byte[ProofBytes]); // A wrong proof tells the other side the reason, and nothing else.
+            throw new IOException(WrongSecret);
+        }
+
         stream.Write(Prove(secret, own, other));
         PeerHello hello = Read(other);
         RequireAlike(self, hello);
@@ -85,7 +91,8 @@ internal static class PeerHandshake
 
         Span<byte> proof = stackalloc byte[ProofBytes];
         stream.ReceiveAll(proof);
-        Require(proof, secret, accepted, other, own);
+        if (!IsProof(proof, secret, accepted, other, own))
+            throw new IOException(WrongSecret);
         PeerHello hello = Read(other);
         RequireAlike(self, hello);
         return hello;
@@ -146,12 +153,9 @@ internal static class PeerHandshake
     private static byte[] Prove(ReadOnlySpan<byte> secret, ReadOnlySpan<byte> own, ReadOnlySpan<byte> other) =>
         HMACSHA256.HashData(secret, (byte[])[.. own, .. other]);
 
-    private static void Require(
+    private static bool IsProof(
         ReadOnlySpan<byte> shown, ReadOnlySpan<byte> secret, ReadOnlySpan<byte> accepted, ReadOnlySpan<byte> other,
-        ReadOnlySpan<byte> own)
-    {
-        if (!CryptographicOperations.FixedTimeEquals(shown, Prove(secret, other, own))
-            && (accepted.IsEmpty || !CryptographicOperations.FixedTimeEquals(shown, Prove(accepted, other, own))))
-            throw new IOException("it does not know the secret of this cluster");
-    }
+        ReadOnlySpan<byte> own) =>
+        CryptographicOperations.FixedTimeEquals(shown, Prove(secret, other, own))
+        || (!accepted.IsEmpty && CryptographicOperations.FixedTimeEquals(shown, Prove(accepted, other, own)));
 }

@@ -26,6 +26,7 @@ internal sealed class PeerLink(
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Idle = TimeSpan.FromMilliseconds(10);
 
+    private readonly IWorkScheduler _scheduler = scheduler;
     private readonly PeerOutage _outage = new(links.Time);
     private readonly HostLookups _lookups = new(scheduler, links.Patience, Dns.GetHostAddresses);
     private byte[] _buffer = new byte[PieceBytes];
@@ -38,6 +39,8 @@ internal sealed class PeerLink(
     private int _turn;
     private int _losses;
     private string? _found;
+    private BlockingCall<string?>? _finding;
+    private string? _answer; // The last one of FindAddress.
     private long _usedAt;
     private bool _hasDialledBeforeJoining;
     private bool _isDoubted;
@@ -117,7 +120,7 @@ internal sealed class PeerLink(
         if (_refusedAt != 0 && links.Time.GetElapsedTime(_refusedAt) < Pause)
             return false;
         _outage.Try();
-        using ActorThread.Absence absence = ActorThread.Leave(); // Connecting blocks, and calls the application.
+        using ActorThread.Absence absence = ActorThread.Leave(); // Connecting blocks, and waits for the application.
         string[] known = KnownAddresses();
         int turn = _turn++ % known.Length;
         _address = known[turn];
@@ -147,7 +150,7 @@ internal sealed class PeerLink(
     /// </summary>
     private string[] KnownAddresses()
     {
-        string? found = Find();
+        string? found = Find() ?? links.Discovered(peer);
         if (found != _found)
             _turn = 0;
         _found = found;
@@ -155,12 +158,24 @@ internal sealed class PeerLink(
         return found is null ? known : [found, .. known];
     }
 
-    // FindAddress is the application's code, and may throw any exception.
+    // FindAddress is the application's code, and may hang or throw any exception. Only one attempt waits for a call.
+    // A later one uses its result.
     private string? Find()
     {
+        if (links.FindAddress is not { } find)
+            return null;
+        TimeSpan patience = _finding is null ? links.Patience : TimeSpan.Zero;
+        BlockingCall<string?> call = _finding ??= new(_scheduler, () => find(peer));
+        if (!call.HasEnded(patience))
+        {
+            Complain("the address from FindAddress", "the function has not returned");
+            return _answer;
+        }
+
+        _finding = null;
         try
         {
-            return links.FindAddress?.Invoke(peer);
+            return _answer = call.TakeResult();
         }
         catch (Exception error)
         {

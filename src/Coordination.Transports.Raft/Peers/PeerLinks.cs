@@ -32,6 +32,9 @@ internal sealed record PeerLinks(
     /// <summary>See <see cref="RaftReplicaOptions.FindAddress"/>.</summary>
     public Func<byte, string?>? FindAddress { get; init; }
 
+    /// <summary>The address that <see cref="RaftReplicaOptions.FindPeers"/> has last named; null for none.</summary>
+    public Func<byte, string?> Discovered { get; init; } = static _ => null;
+
     /// <summary>
     /// Whether another replica than this one is the member with its number. Then its end says nothing about the member.
     /// </summary>

@@ -90,7 +90,8 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
             logger)
         {
             Tick = options.Tick,
-            FindAddress = id => options.FindAddress?.Invoke(id) ?? _found.GetValueOrDefault(id),
+            FindAddress = options.FindAddress,
+            Discovered = id => _found.GetValueOrDefault(id),
             IsStranger = replica => _routes.GetValueOrDefault(replica.ReplicaId)?.LeadsTo(replica) == false,
         };
         if (Patience is { } patience)

@@ -26,7 +26,7 @@ public sealed class PeerHandshakeTests
         (string? dialler, string? listener) = await ShakeAsync(to: 2, Secret, []);
 
         Assert.Contains("secret", dialler, StringComparison.Ordinal);
-        Assert.NotNull(listener);
+        Assert.Equal(dialler, listener);
     }
 
     [Theory]

@@ -36,7 +36,7 @@ internal static class Help
           --container-check-ms N             how often containers and TTL znodes are looked at        (60000)
           --max-connections N                connections in all, 0 for no limit                       (10000)
           --max-connections-per-address N    connections from one address, 0 for no limit             (60)
-          --max-frame BYTES                  longest request, ZooKeeper's jute.maxbuffer              (1048575)
+          --max-frame BYTES                  longest request, jute.maxbuffer; 8 MiB of data at most   (1048575)
           --read-only                        a replica without quorum lets clients read that accept it
           --tls-port P                       a second port for clients, which speaks TLS; needs the next two
           --tls-cert PEM, --tls-key PEM      the server's certificate and key

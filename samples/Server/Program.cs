@@ -49,6 +49,7 @@ try
         await flags.Stored.FillAsync(durable.Directory, log);
     await using ServedEnsemble served = ServedEnsemble.Start(flags.Ensemble);
     flags.WarnOfUnauthenticatedPeers(logs.CreateLogger<ServerFlags>());
+    flags.WarnOfUnusedTls(logs.CreateLogger<ServerFlags>());
     using IDisposable? saving = served.Replica is { } replica ? flags.Stored.SaveOnSignal(replica, log) : null;
     hangups.End();
     await using CoordinationServer server = CoordinationServer.Start(served.Ensemble, flags.Server);

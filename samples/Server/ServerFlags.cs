@@ -113,6 +113,13 @@ internal sealed class ServerFlags
             "Neither --peer-secret-file nor --peer-tls-cert is set. Any program of this machine can act as a replica.");
     }
 
+    /// <summary>Warns of flags for TLS that protect nothing.</summary>
+    public void WarnOfUnusedTls(ILogger logger)
+    {
+        if (_tlsPort is null && ((_key ?? _authorities) is not null || _clientCertificates != default))
+            logger.LogWarning("--tls-key, --tls-ca and --tls-client-auth have no effect without --tls-port.");
+    }
+
     private static bool IsOfFile(Exception error) => error is IOException or UnauthorizedAccessException;
 
     /// <summary>Whether a file exists. Throws if it cannot be read.</summary>
@@ -171,7 +178,7 @@ internal sealed class ServerFlags
         DataFlag => Durable is { } own && !string.IsNullOrWhiteSpace(value) && Is(own.Directory = value),
         "--peers" => Durable is { } own && TryName(own, value),
         "--peer-secret-file" => Durable is { } own && File.Exists(value)
-            && Is(own.PeerSecret = File.ReadAllText(value).Trim()),
+            && (own.PeerSecret = File.ReadAllText(value).Trim()).Length > 0,
         "--accepted-peer-secret-file" => Durable is { } own && File.Exists(value)
             && Is(own.AcceptedPeerSecret = File.ReadAllText(value).Trim()),
         "--peer-tls-cert" => CanRead(value) && Is(_peerCertificate = value),
@@ -262,6 +269,10 @@ internal sealed class ServerFlags
             replica.FixedPeers = !replica.AllowReconfiguration && !replica.AutoJoin;
             if (!TrySecure(replica))
                 return "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of use only together.";
+        }
+        else if ((_peerCertificate ?? _peerKey ?? _peerAuthorities) is not null)
+        {
+            return "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of no use without --peers.";
         }
 
         // Longer requests are of use only if a znode may be as long.

@@ -1,5 +1,6 @@
 using Coordination.Ensemble;
 using Coordination.Samples.Server;
+using Coordination.Tests.Ensemble;
 using Coordination.Transports.Raft;
 using Microsoft.Extensions.Options;
 
@@ -44,6 +45,30 @@ public sealed class FlagFaultTests
         ServerFlags.Parse(arguments.Split(' '), out string? fault);
 
         Assert.StartsWith(expected, fault, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--peers 1=a:1 --peer-secret-file EMPTY", "--peer-secret-file ")]
+    [InlineData("--peer-tls-key EMPTY", "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of no use without ")]
+    public void A_protection_that_would_not_be_on_is_refused(string arguments, string expected)
+    {
+        string empty = Path.GetTempFileName();
+
+        ServerFlags.Parse(
+            ["--data", "d", .. arguments.Split(' ').Select(word => word == "EMPTY" ? empty : word)], out string? fault);
+
+        File.Delete(empty);
+        Assert.StartsWith(expected, fault, StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData("need", 1), InlineData("none", 0)]
+    public void A_demand_for_certificates_without_a_port_for_them_is_warned_of(string demand, int warnings)
+    {
+        using var log = new RecordingLogger();
+
+        ServerFlags.Parse(["--tls-client-auth", demand], out string? fault).WarnOfUnusedTls(log);
+
+        Assert.Equal((null, warnings), (fault, log.Lines.Count));
     }
 
     [Fact]

@@ -131,6 +131,20 @@ public sealed partial class CoordinationEnsemble
             state.TryPropose(ServingState.CommandOf(new ExpireSessionRequest(session.Id, session.Attach)));
     });
 
+    /// <summary>The sessions that were last opened or resumed on a replica.</summary>
+    internal SessionRecord[] SessionsOf(byte replica) =>
+        Look(state => state.Tree.Sessions.Where(session => session.Replica == replica).ToArray());
+
+    /// <summary>Proposes that sessions move to this replica, without a client.</summary>
+    /// <returns>How many proposals the log has taken.</returns>
+    internal int MoveHere(IEnumerable<SessionRecord> sessions)
+    {
+        int taken = 0;
+        Change(state => taken = sessions.Count(session => state.TryPropose(
+            ServingState.CommandOf(new AttachSessionRequest(session.Id, session.Password, state.Options.Replica)))));
+        return taken;
+    }
+
     /// <summary>The tree as it stands between two commands.</summary>
     internal TreeImage Capture() => Look(static state => state.Tree.Capture());
 

@@ -10,9 +10,9 @@ namespace Coordination;
 public static class RaftBuilderExtensions
 {
     /// <summary>
-    /// Starts a replica with the host, connects the client to it, and stops it with the host. The data stays in the
-    /// replica's directory. Clients with the same key share one replica, which the host's services have as a keyed
-    /// <see cref="RaftReplica"/>.
+    /// Starts a replica with the host, connects the client to it, and stops it when the host is disposed. The data
+    /// stays in the replica's directory. Clients with the same key share one replica, which the host's services have as
+    /// a keyed <see cref="RaftReplica"/>.
     /// </summary>
     /// <param name="builder">The client's registration.</param>
     /// <param name="configure">Sets the replica's options; at least <see cref="RaftReplicaOptions.Directory"/>.</param>

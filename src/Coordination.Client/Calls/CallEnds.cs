@@ -20,7 +20,8 @@ internal static class CallEnds
         + $"({nameof(CoordinationClientOptions.MaxWaitingRequests)}, "
         + $"{nameof(CoordinationClientOptions.MaxWaitingBytes)})";
 
-    private const string EnsembleDisposed = "the ensemble in this process was disposed, and the client has no other";
+    private const string EnsembleDisposed =
+        "the ensemble in this process was disposed or has failed, and the client has no other";
 
     /// <param name="end">Why no answer came.</param>
     /// <param name="mayHaveHappened">Whether it was a write that was sent.</param>

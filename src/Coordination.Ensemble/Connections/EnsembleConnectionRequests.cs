@@ -165,6 +165,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
             throw new InvalidOperationException("The log handed back a write that is not the oldest of its session.");
         _writesInLog--;
         write.Decide(answer);
+        RenewSession();
         AnswerPending();
     }
 
@@ -174,6 +175,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         if (!_syncs.TryEnd(isDone: code == ErrorCode.Ok, out int xid, out ZPath path))
             return; // The connection was closed meanwhile.
         _isBarred = false;
+        RenewSession();
         SyncResponse? body = code == ErrorCode.Ok ? new SyncResponse(path) : null;
         Answer(xid, new Answer<Response>(State.Tree.LastZxid, code, body));
         ReleaseParked();
@@ -183,8 +185,16 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     public void OnDone(int xid, in Answer<Response> answer)
     {
         _isBarred = false;
+        RenewSession();
         Answer(xid, answer);
         ReleaseParked();
+    }
+
+    // A third-party client counts its time-out from the last answer, which may come long after the request.
+    private void RenewSession()
+    {
+        if (connection is { Phase: ConnectionPhase.Open, Session: { } session })
+            State.Sessions.MarkHeard(session);
     }
 
     /// <summary>The client has taken answers.</summary>

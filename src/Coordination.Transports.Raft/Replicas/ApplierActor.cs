@@ -35,8 +35,8 @@ internal sealed class ApplierActor(
     private readonly CallerCodec _callers = new();
     private readonly List<LoggedCommand> _batch = [];
     private readonly List<ApplierMessage.Synced> _syncs = [];
+    private long _behindTerm;
     private long _timeMs = PlantedBugs.IsOn(PlantedBugs.ForgetsTime) ? 0 : restored.Tree.LastTimeMs;
-    private readonly HashSet<byte> _behind = []; // The replicas whose clocks were reported.
     private long _latestInstall;
     private bool _isOvertaken;
 
@@ -46,8 +46,8 @@ internal sealed class ApplierActor(
     /// <summary>See <see cref="RaftReplicaOptions.Applied"/>.</summary>
     public Action<ClusterOrigin, Command>? Told { get; init; }
 
-    /// <summary>Called once for each replica whose clock is far behind the latest time in the tree.</summary>
-    public Action<byte, TimeSpan>? Behind { get; init; }
+    /// <summary>Called once for each term whose leader has a clock far behind the latest time in the tree.</summary>
+    public Action<long, TimeSpan>? Behind { get; init; }
 
     /// <summary>The beginning of the cluster, from which the zxids of entries follow.</summary>
     public ClusterOrigin Origin { get; } = restored.Origin;
@@ -176,8 +176,11 @@ internal sealed class ApplierActor(
     private LoggedCommand Read(in Entry entry, out bool isOwn)
     {
         Command command = CommandEntry.Read(entry, _callers, out EntryOrigin origin);
-        if (_timeMs - command.TimeMs > MostBehindMs && _behind.Add(origin.Replica))
-            Behind?.Invoke(origin.Replica, TimeSpan.FromMilliseconds(_timeMs - command.TimeMs));
+        if (_timeMs - command.TimeMs > MostBehindMs && _behindTerm != entry.Term)
+        {
+            _behindTerm = entry.Term;
+            Behind?.Invoke(entry.Term, TimeSpan.FromMilliseconds(_timeMs - command.TimeMs));
+        }
 
         isOwn = origin.Replica == log.Replica && _awaited.TryPeek(out Proposed next) && next.Number == origin.Number;
         return new LoggedCommand(

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using Coordination.Raft;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Tree.Commands;
@@ -8,7 +9,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <summary>Decodes the entries of the log that are commands, and gives them their zxids and times.</summary>
 internal static class CommandEntry
 {
-    /// <summary>Returns the command without its zxid. Its time is that of the replica that has proposed it.</summary>
+    /// <summary>Returns the command without its zxid. Its time is that of the leader that has taken it.</summary>
     /// <exception cref="StorageException">A later version wrote the entry.</exception>
     public static Command Read(in Entry entry, CallerCodec callers, out EntryOrigin origin)
     {
@@ -17,6 +18,20 @@ internal static class CommandEntry
             && CommandCodec.TryRead(entry.Payload[EntryOrigin.Length..], out Command command, out fault, callers)
             ? command
             : throw new StorageException(StorageFault.TooNew, $"Entry {entry.Index} cannot be applied: {fault}.");
+    }
+
+    /// <summary>
+    /// Gives forwarded commands the time of the leader, whose clock also decides when a time to live is over. The
+    /// payloads are changed in place: they were received, and nobody else has them yet.
+    /// </summary>
+    public static void SetTime(ReadOnlySpan<Proposal> commands, long timeMs)
+    {
+        foreach (Proposal command in commands)
+        {
+            Span<byte> payload = MemoryMarshal.AsMemory(command.Payload).Span;
+            if (EntryOrigin.TryRead(payload, out _))
+                CommandCodec.SetTime(payload[EntryOrigin.Length..], timeMs);
+        }
     }
 
     /// <summary>

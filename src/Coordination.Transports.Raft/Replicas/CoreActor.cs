@@ -16,6 +16,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="changes">The requested changes of members.</param>
 /// <param name="levels">The feature levels of the members.</param>
 /// <param name="run">A random number of this start.</param>
+/// <param name="time">The clock.</param>
 /// <param name="scheduler">The scheduler that runs the actor.</param>
 /// <param name="fail">Called if the actor throws an exception.</param>
 internal sealed class CoreActor(
@@ -26,6 +27,7 @@ internal sealed class CoreActor(
     MemberChanges changes,
     FeatureLevels levels,
     long run,
+    TimeProvider time,
     IWorkScheduler scheduler,
     Action<Exception> fail) : Actor<CoreMessage>(scheduler, fail)
 {
@@ -106,6 +108,8 @@ internal sealed class CoreActor(
     {
         if (parts.Applier.Backlog.Refuses(input))
             return;
+        if (input is RaftInput.Tick && _hasTicked)
+            return; // Ticks have piled up while this thread stood still. No answer could come between them.
         if (input is RaftInput.PeerUnreachable lost)
             Lose(lost.Peer);
         core.Step(input);
@@ -228,6 +232,7 @@ internal sealed class CoreActor(
         if (core.Role != RaftRole.Leader || core.Term != forwarded.Term)
             return; // The sender will find the leader, and start again there.
         ReadOnlyMemory<Proposal> commands = _forwarded.Take(peer, forwarded);
+        CommandEntry.SetTime(commands.Span, time.GetUtcNow().ToUnixTimeMilliseconds());
         if (!commands.IsEmpty)
             core.Step(new RaftInput.Propose(commands));
     }

@@ -27,6 +27,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     private readonly Action<Guid, Membership> _found;
     private readonly Action<Exception> _fail;
     private readonly ILogger _logger;
+    private readonly IWorkScheduler _scheduler;
     private readonly Dictionary<byte, Guid> _incarnations = [];
     private readonly JoinRequests? _requests; // Null if a member must add this replica.
     private readonly ITimer _timer;
@@ -57,6 +58,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
         (_peers, _discovery, _own, _tree, _found, _fail) = (peers, discovery, own, tree, found, fail);
         _seeds = NamedPeers.Founders(options);
         _logger = SteadyLogger.Apart<RaftReplica>(options.LoggerFactory);
+        _scheduler = WorkScheduler.For(options.TimeProvider);
         _greeting = new PeerMessage.Greeting(ChecksumOf(_seeds, tree), default, options.FeatureLevel);
         _incarnations.Add(own.ReplicaId, own.Incarnation);
 
@@ -118,8 +120,8 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
 
         if (_members is { } cluster)
             _requests?.Send(cluster);
-        if (_seeds.Count == 1)
-            Meet(_own, _greeting);
+        if (_seeds.Count == 1 && _greetings == 0) // A restored tree takes long to store, and timers share this thread.
+            _scheduler.PostApart(new ActionWorkItem(() => Meet(_own, _greeting)));
         if (++_greetings != GreetingsBeforeWarning)
             return;
         lock (_gate)

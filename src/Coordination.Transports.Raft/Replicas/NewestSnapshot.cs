@@ -25,6 +25,7 @@ internal sealed class NewestSnapshot
     private readonly Ahead<string?> _loaded; // Its result is the fault of the snapshot.
     private readonly Ahead<RestoredTree?> _replayed;
     private RestoredTree? _tree; // Only until the replay, so that one that fails leaves no tree behind.
+    private volatile bool _isCancelled;
 
     private NewestSnapshot(DataDirectory directory, LogPosition position, int entriesKept, bool isAlone)
     {
@@ -74,13 +75,28 @@ internal sealed class NewestSnapshot
     /// </summary>
     public string? FaultOf(LogPosition position) => position == _position ? _loaded.Result : null;
 
+    /// <summary>Ends the work after a failed start, so that the next attempt builds no second tree.</summary>
+    public void Cancel()
+    {
+        _isCancelled = true;
+        _replayed.TryGet(out _);
+    }
+
+    private void ThrowIfCancelled()
+    {
+        if (_isCancelled)
+            throw new OperationCanceledException();
+    }
+
     private string? Load()
     {
+        ThrowIfCancelled();
         using IStorageFile? file = _directory.Snapshots.Open(_position);
-        string? fault = "it is gone.";
-        IWorkScheduler? background = _directory.Options.Background;
-        if (file is not null)
-            _tree = RestoredTree.TryLoad(file, _position, _directory.Snapshots.Cluster, out fault, background);
+        if (file is null)
+            return "it is gone.";
+        _tree = RestoredTree.TryLoad(
+            file, _position, _directory.Snapshots.Cluster, out string? fault, _directory.Options.Background,
+            () => _isCancelled);
         return fault;
     }
 
@@ -101,6 +117,12 @@ internal sealed class NewestSnapshot
         if (tree is null || TreeIndex == _position.Index || _committed.Result is not { } committed)
             return tree;
         var replay = new TreeReplay(tree);
-        return committed.TryRead(_position, TreeIndex, replay.Apply) ? replay.Result : null;
+        return committed.TryRead(_position, TreeIndex, Apply) ? replay.Result : null;
+
+        void Apply(ReadOnlySpan<Entry> entries)
+        {
+            ThrowIfCancelled();
+            replay.Apply(entries);
+        }
     }
 }

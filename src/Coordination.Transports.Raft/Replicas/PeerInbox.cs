@@ -40,6 +40,8 @@ internal sealed class PeerInbox(
             _hasHeardMember = true;
             if (message is PeerMessage.Ping { Serves: true })
                 silent.OnHeard(from.ReplicaId);
+            else if (message is PeerMessage.Ping)
+                silent.OnIdle(from.ReplicaId);
             Take(from.ReplicaId, message);
         }
         else if (message is PeerMessage.Change change && !isFixed && IsAboutSender(from, change))
@@ -54,6 +56,7 @@ internal sealed class PeerInbox(
 
     public void OnUnreachable(byte peer)
     {
+        silent.OnUnreachable(peer);
         parts.Core.Post(new CoreMessage(new RaftInput.PeerUnreachable(peer)));
         parts.Receiver.Post((peer, null));
     }

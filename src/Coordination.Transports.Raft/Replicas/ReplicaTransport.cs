@@ -8,7 +8,7 @@ internal sealed class ReplicaTransport(CoordinationEnsemble ensemble) : ITranspo
 {
     public string? Obstacle => ensemble.Obstacle;
 
-    public bool IsOver => ensemble.IsDisposed;
+    public bool IsOver => ensemble.IsDisposed || HasFailed;
 
     public bool HasFailed => ensemble.Failure is not null;
 

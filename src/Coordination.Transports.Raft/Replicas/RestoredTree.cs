@@ -89,8 +89,11 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
     /// <param name="cluster">The cluster of this replica.</param>
     /// <param name="fault">What is wrong with it, as a sentence that names the offset.</param>
     /// <param name="background">What does a part of the work; null if nobody does.</param>
+    /// <param name="isOver">Returns true to cancel.</param>
+    /// <exception cref="OperationCanceledException">It was cancelled. The file may be whole.</exception>
     public static RestoredTree? TryLoad(
-        IStorageFile file, LogPosition position, Guid cluster, out string? fault, IWorkScheduler? background = null)
+        IStorageFile file, LogPosition position, Guid cluster, out string? fault, IWorkScheduler? background = null,
+        Func<bool>? isOver = null)
     {
         fault = "at offset 0: its header is invalid.";
         if (!SnapshotHeader.TryRead(file, out SnapshotHeader? header, out int length)
@@ -112,7 +115,12 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
         byte[] piece = new byte[Math.Min(PieceBytes, file.Length)];
         long offset = length;
         for (int read; reader.Fault is null && (read = file.Read(offset, piece)) > 0; offset += read)
+        {
+            if (isOver?.Invoke() == true)
+                throw new OperationCanceledException();
             reader.TryRead(piece.AsSpan(0, read));
+        }
+
         bool isWhole = reader.TryFinish(out ZnodeTree? tree, out SnapshotFault? found);
         fault = isWhole ? null : $"at offset {length + found!.Offset}: {found.Reason}"; // Not null: it is not whole.
         return isWhole ? new RestoredTree(tree!, header, origin) : null; // Not null: it is whole.

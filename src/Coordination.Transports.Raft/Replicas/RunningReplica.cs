@@ -64,7 +64,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         // A replica may serve for one patience after its leader has confirmed it. The leader, perhaps an earlier one,
         // may itself have been confirmed one patience before. The rest is a margin.
         _ticksOfSilence = 2 * patience + patience / 2;
-        _silent = new SilentReplicas(options.TimeProvider, _ticksOfSilence * options.Tick);
+        _silent = new SilentReplicas(options.TimeProvider, _ticksOfSilence * options.Tick, _logger);
         if (!IsAlone)
             Ensemble.ExpectHeardElsewhere(_ticksOfSilence * options.Tick);
         _standing = new Standing(Ensemble, _silent, IsAlone, options.EnforceQuota, patience);
@@ -108,10 +108,10 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     {
         DataDirectory directory = DataDirectory.Open(disk, options.Replica, storage);
         RunningReplica? replica = null;
+        NewestSnapshot? newest = null;
         try
         {
-            NewestSnapshot? newest =
-                NewestSnapshot.Begin(directory, options.Snapshots.EntriesKept, isAlone: options.Peers.Count == 0);
+            newest = NewestSnapshot.Begin(directory, options.Snapshots.EntriesKept, isAlone: options.Peers.Count == 0);
             if (options.RefuseDamagedSnapshot)
                 SnapshotCheck.RequireOlderWhole(directory.Snapshots);
             replica = new RunningReplica(options, directory, peers, storage.Random);
@@ -120,6 +120,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         }
         catch
         {
+            newest?.Cancel();
             replica?._log?.Dispose();
             replica?.Ensemble.Abandon();
             directory.Dispose();
@@ -249,7 +250,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     {
         _founding?.Dispose();
         _log = Founders.Join(_directory, _log, cluster, members, _tree, out RecoveredLog recovered);
-        _tree = null;
+        (_tree, _founding) = (null, null); // Each holds a whole tree, and the parts load their own.
         BeginParts(MakeParts(recovered, told: members));
     }
 
@@ -286,7 +287,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         {
             Backlog = new Backlog(_options.BacklogBytes),
             Told = _options.Applied,
-            Behind = (replica, time) => Log.ClockBehind(_logger, replica, time.TotalMinutes),
+            Behind = (term, time) => Log.ClockBehind(_logger, term, time.TotalMinutes),
         };
         _standing.OnTermApplied(restored.Header.Position.Term);
         _roster = new Roster(_directory.Identity, core, time);
@@ -297,7 +298,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         if (_options.AllowReconfiguration && !IsAlone)
             new Reconfigurer(_changes, _roster, Ensemble, time).Serve(_standing);
         parts.Core = new CoreActor(
-            core, parts, _exchanges, _roster, _changes, levels, _random.NextInt64(), _scheduler, Fail);
+            core, parts, _exchanges, _roster, _changes, levels, _random.NextInt64(), time, _scheduler, Fail);
         parts.Watch = new ReplicaWatch(_options.Replica, core, parts, Ensemble, apart);
         _standing.Changed = IsAlone ? null : parts.Watch.OnLed;
         _parts = parts;

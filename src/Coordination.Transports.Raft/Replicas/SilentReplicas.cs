@@ -1,5 +1,6 @@
 using Coordination.Ensemble;
 using Coordination.Internal;
+using Microsoft.Extensions.Logging;
 
 namespace Coordination.Transports.Raft.Replicas;
 
@@ -11,7 +12,8 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </summary>
 /// <param name="time">The clock.</param>
 /// <param name="patience">The length of the silence after which a replica has disconnected its clients.</param>
-internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience)
+/// <param name="logger">See <see cref="StrandedSessions"/>.</param>
+internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience, ILogger logger)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
@@ -20,6 +22,7 @@ internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience)
     // A longer gap between two ticks is a pause of this process. Ticks may be longer than the interval; the patience is
     // 50 ticks.
     private readonly TimeSpan _pause = patience / 10 > Interval ? patience / 10 : Interval;
+    private readonly StrandedSessions _stranded = new(logger);
     private long _leadingSince;
     private long _looked;
     private long _asked;
@@ -29,10 +32,24 @@ internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience)
     /// nobody, because it must catch up, does not count. It may be alive, but it hears no client. Any thread may call
     /// this.
     /// </summary>
-    public void OnHeard(byte replica) => Volatile.Write(ref _heard[replica], time.GetTimestamp());
+    public void OnHeard(byte replica)
+    {
+        Volatile.Write(ref _heard[replica], time.GetTimestamp());
+        _stranded.OnServing(replica);
+    }
+
+    /// <inheritdoc cref="StrandedSessions.OnIdle" />
+    public void OnIdle(byte replica) => _stranded.OnIdle(replica);
+
+    /// <inheritdoc cref="StrandedSessions.OnUnreachable" />
+    public void OnUnreachable(byte replica) => _stranded.OnUnreachable(replica);
 
     /// <summary>Notes that this replica leads. The silence of the others is counted from here on.</summary>
-    public void OnLeading() => _leadingSince = time.GetTimestamp();
+    public void OnLeading()
+    {
+        _leadingSince = time.GetTimestamp();
+        _stranded.OnLeading();
+    }
 
     /// <summary>
     /// Ends the sessions of silent replicas. Call it with every tick. It checks at most once a second, because it
@@ -45,6 +62,7 @@ internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience)
     /// </param>
     public void ExpireSessions(CoordinationEnsemble ensemble, Func<bool> stillLeads)
     {
+        _stranded.MoveTo(ensemble);
         long now = time.GetTimestamp();
         if (time.GetElapsedTime(_asked, now) > _pause)
             _leadingSince = now;

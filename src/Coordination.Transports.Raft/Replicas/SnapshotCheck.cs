@@ -26,7 +26,8 @@ internal static class SnapshotCheck
         }
     }
 
-    private static string? FindFault(IStorageFile file)
+    /// <summary>Checks the checksums and the end of a snapshot; null if they are right. Builds no tree.</summary>
+    public static string? FindFault(IStorageFile file)
     {
         if (!SnapshotHeader.TryRead(file, out _, out int length))
             return "at offset 0: its header is invalid.";

@@ -54,6 +54,10 @@ internal sealed partial class SnapshotReceiver(
         {
             Take(peer, part);
         }
+        catch (OperationCanceledException)
+        {
+            EndForGood(); // The replica stops.
+        }
         catch (StorageException error) when (error.LacksHandles)
         {
             // The leader gets no answer, and begins again when its patience ends.
@@ -71,7 +75,7 @@ internal sealed partial class SnapshotReceiver(
     {
         if (part.Offset == 0 && !PlantedBugs.IsOn(PlantedBugs.IgnoresSnapshots))
             Begin(peer, part);
-        if (_file is null || _position != part.Position || _file.Length != part.Offset)
+        if (_file is null || _sender != peer || _position != part.Position || _file.Length != part.Offset)
             return; // The part belongs to another attempt.
 
         _file.Write(part.Bytes.Span);
@@ -79,11 +83,13 @@ internal sealed partial class SnapshotReceiver(
         if (wanted == part.Length && !TryInstall(_file, peer, part))
             wanted = PeerMessage.SnapshotWanted.Refused;
         parts.Peers.Send(peer, new PeerMessage.SnapshotWanted(part.Position, wanted));
+        ActorThread.HandOn(); // The next part takes a sync, and the last one seconds.
     }
 
     private bool TryInstall(SnapshotFileWriter file, byte peer, PeerMessage.SnapshotPart part)
     {
-        RestoredTree? tree = RestoredTree.TryLoad(file.File, part.Position, files.Cluster, out string? fault);
+        RestoredTree? tree =
+            RestoredTree.TryLoad(file.File, part.Position, files.Cluster, out string? fault, isOver: () => IsOver);
         if (tree is not null)
         {
             file.Commit();

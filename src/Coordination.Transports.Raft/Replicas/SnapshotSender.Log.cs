@@ -25,6 +25,13 @@ internal sealed partial class SnapshotSender
         public static partial void Sent(ILogger logger, long index, byte peer, long bytes);
 
         [LoggerMessage(
+            EventIds.SnapshotOutdated,
+            LogLevel.Warning,
+            "Replica {Peer} has just got the snapshot of entry {Index}, and needs another: the leader keeps only the "
+            + "entries after {LogStart}. If this repeats, writes come faster than that replica takes them.")]
+        public static partial void Outdated(ILogger logger, byte peer, long index, long logStart);
+
+        [LoggerMessage(
             EventIds.SendingStopped,
             LogLevel.Warning,
             "The transfer of a snapshot to replica {Peer} has stopped after {Confirmed} of {Bytes} bytes: {Reason}. "

@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
-/// Sends the newest snapshot to replicas that lack entries which the leader no longer has in memory. A replica asks for
-/// the next part when it has written the last one, so that it is not flooded.
+/// Sends the newest snapshot to replicas that lack entries which the leader no longer has in memory. A replica confirms
+/// each part when it has written it, so that it is not flooded.
 /// </summary>
 internal sealed partial class SnapshotSender(
     SnapshotFiles files,
@@ -20,19 +20,16 @@ internal sealed partial class SnapshotSender(
     Action<Exception> fail)
     : Actor<SnapshotSenderMessage>(scheduler, fail)
 {
-    private const int PartBytes = 1 << 20;
-
     // If a replica asks for nothing for this long, it is gone or a message was lost. The core then decides again.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
-    // After the last part the replica checks the whole snapshot, which takes seconds for a million znodes.
-    // A snapshot of one part needs no such time.
+    // After the last part the replica checks the whole snapshot.
     private static readonly TimeSpan PatienceAtEnd = TimeSpan.FromMinutes(1);
 
     // The greatest number of times that the patience is doubled.
     private const int MostDoublings = 5;
 
-    private readonly Dictionary<byte, Sending> _sendings = [];
+    private readonly Dictionary<byte, OutgoingSnapshot> _sendings = [];
 
     // The number of transfers to a replica that took too long. Each of them doubles the patience for the next one.
     // Otherwise a replica with a slow connection or a slow disk would begin again for ever.
@@ -41,9 +38,13 @@ internal sealed partial class SnapshotSender(
     // The number of transfers to a replica that have failed in a row, for any reason.
     private readonly Dictionary<byte, int> _failures = [];
 
+    // The last complete transfer to a replica.
+    private readonly Dictionary<byte, (long Index, long At)> _sent = [];
+
     // The requests for a new snapshot since the last transfer began. Each doubles the time until the next one.
     private int _requests;
     private long _requestedAt;
+    private LogPosition _loaded; // The last snapshot that was loaded to check it, and found whole.
     private volatile bool _isSending;
 
     /// <summary>Whether a transfer is running. Any thread may ask.</summary>
@@ -57,15 +58,14 @@ internal sealed partial class SnapshotSender(
                 Continue(message.Peer, wanted);
             else if (message.Term > 0)
                 Begin(message.Peer, message.Term, message.LogStart);
-            else if (_sendings.TryGetValue(message.Peer, out Sending? lost))
+            else if (_sendings.TryGetValue(message.Peer, out OutgoingSnapshot? lost))
                 GiveUp(message.Peer, lost, "the connection broke"); // A part may be lost.
         }
 
-        foreach ((byte peer, Sending sending) in _sendings.ToArray())
+        foreach ((byte peer, OutgoingSnapshot sending) in _sendings.ToArray())
         {
             int late = _late.GetValueOrDefault(peer);
-            bool isChecked = sending.IsAllSent && sending.Bytes > PartBytes;
-            TimeSpan patience = (isChecked ? PatienceAtEnd : Patience) * (1 << late);
+            TimeSpan patience = (sending.AwaitsCheck ? PatienceAtEnd : Patience) * (1 << late);
             if (time.GetElapsedTime(sending.Asked) <= patience)
                 continue;
             _late[peer] = Math.Min(late + 1, MostDoublings);
@@ -77,17 +77,21 @@ internal sealed partial class SnapshotSender(
 
     protected override void OnStopped()
     {
-        foreach (Sending sending in _sendings.Values)
+        foreach (OutgoingSnapshot sending in _sendings.Values)
             sending.File.Dispose();
     }
 
     private void Begin(byte peer, long term, long logStart)
     {
-        if (_sendings.Remove(peer, out Sending? old))
+        if (_sendings.Remove(peer, out OutgoingSnapshot? old))
         {
             old.File.Dispose();
             CountFailure(peer, old, "the replica needs another one");
         }
+
+        if (_sent.Remove(peer, out (long Index, long At) last) && last.Index < logStart
+            && time.GetElapsedTime(last.At) < PatienceAtEnd)
+            Log.Outdated(logger, peer, last.Index, logStart);
 
         if (TryOpenNewest(peer, term, logStart) is not { } sending)
         {
@@ -100,11 +104,11 @@ internal sealed partial class SnapshotSender(
         Continue(peer, sending, 0);
     }
 
-    private Sending? TryOpenNewest(byte peer, long term, long logStart)
+    private OutgoingSnapshot? TryOpenNewest(byte peer, long term, long logStart)
     {
         try
         {
-            Sending? newest = files.List().Where(position => position.Index >= logStart)
+            OutgoingSnapshot? newest = files.List().Where(position => position.Index >= logStart)
                 .Select(position => TryOpen(term, position)).FirstOrDefault(found => found is not null);
             if (newest is null && time.GetElapsedTime(_requestedAt) >= Patience * (1 << _requests))
                 RequestSnapshot(); // One was missed, or the start has gone past it. Without writes none becomes due.
@@ -117,11 +121,11 @@ internal sealed partial class SnapshotSender(
         }
     }
 
-    private Sending? TryOpen(long term, LogPosition position)
+    private OutgoingSnapshot? TryOpen(long term, LogPosition position)
     {
         try
         {
-            return files.Open(position) is { } file ? new Sending(term, position, file) : null;
+            return files.Open(position) is { } file ? new OutgoingSnapshot(term, position, file, time) : null;
         }
         catch (StorageException error) when (error.Fault == StorageFault.Failed && !error.LacksHandles)
         {
@@ -132,11 +136,11 @@ internal sealed partial class SnapshotSender(
 
     private void Continue(byte peer, PeerMessage.SnapshotWanted wanted)
     {
-        if (_sendings.TryGetValue(peer, out Sending? sending) && sending.Position == wanted.Position)
+        if (_sendings.TryGetValue(peer, out OutgoingSnapshot? sending) && sending.Position == wanted.Position)
             Continue(peer, sending, wanted.Offset);
     }
 
-    private void Continue(byte peer, Sending sending, long offset)
+    private void Continue(byte peer, OutgoingSnapshot sending, long offset)
     {
         sending.Asked = time.GetTimestamp();
         try
@@ -166,18 +170,27 @@ internal sealed partial class SnapshotSender(
         }
 
         _failures.Remove(peer);
+        _sent[peer] = (sending.Position.Index, time.GetTimestamp());
         Log.Sent(logger, sending.Position.Index, peer, sending.Bytes);
         End(peer, sending);
     }
 
     /// <summary>
     /// Checks a snapshot that the other replica found damaged. Returns the fault of the file on this disk; null if it
-    /// has none.
+    /// has none. A second tree needs much memory, so it is built only if the checksums are right, and only once.
     /// </summary>
-    private string? Check(Sending sending) =>
-        RestoredTree.TryLoad(sending.File, sending.Position, files.Cluster, out string? fault) is null
-            ? files.Describe(sending.Position, fault!) // Not null: it was not loaded.
-            : null;
+    private string? Check(OutgoingSnapshot sending)
+    {
+        string? fault = SnapshotCheck.FindFault(sending.File);
+        if (fault is null && _loaded != sending.Position)
+        {
+            ActorThread.HandOn();
+            RestoredTree.TryLoad(sending.File, sending.Position, files.Cluster, out fault);
+            _loaded = fault is null ? sending.Position : default;
+        }
+
+        return fault is null ? null : files.Describe(sending.Position, fault);
+    }
 
     /// <summary>
     /// Excludes a bad snapshot, and requests a new one. The core asks for another transfer as soon as this one has
@@ -212,47 +225,33 @@ internal sealed partial class SnapshotSender(
         parts.Applier.Post(ApplierMessage.TakeSnapshot.Instance);
     }
 
-    private void Send(byte peer, Sending sending, long offset)
+    private void Send(byte peer, OutgoingSnapshot sending, long offset)
     {
         if (offset == 0)
             Log.Sends(logger, sending.Position.Index, peer, sending.Bytes);
-        sending.ConfirmedBytes = offset;
-        byte[] part = new byte[Math.Min(PartBytes, sending.File.Length - offset)];
-        int read = sending.File.Read(offset, part);
-        sending.IsAllSent = offset + read == sending.File.Length;
-        parts.Peers.Send(peer, new PeerMessage.SnapshotPart(
-            sending.Term, sending.Position, offset, sending.File.Length, part.AsMemory(0, read)));
+        sending.Confirm(offset);
+        while (sending.TryReadPart(out PeerMessage.SnapshotPart? part))
+            parts.Peers.Send(peer, part);
     }
 
-    private void GiveUp(byte peer, Sending sending, string reason)
+    private void GiveUp(byte peer, OutgoingSnapshot sending, string reason)
     {
         CountFailure(peer, sending, reason);
         End(peer, sending);
     }
 
     /// <summary>Warns of the first failure in a row, the second, the fourth, and so on.</summary>
-    private void CountFailure(byte peer, Sending? sending, string reason)
+    private void CountFailure(byte peer, OutgoingSnapshot? sending, string reason)
     {
         int failures = _failures[peer] = _failures.GetValueOrDefault(peer) + 1;
         if (BitOperations.IsPow2(failures))
             Log.Stopped(logger, peer, sending?.ConfirmedBytes ?? 0, sending?.Bytes ?? 0, reason, failures);
     }
 
-    private void End(byte peer, Sending sending)
+    private void End(byte peer, OutgoingSnapshot sending)
     {
         sending.File.Dispose();
         _sendings.Remove(peer);
         parts.Core.Post(new CoreMessage(new RaftInput.SnapshotSent(peer)));
-    }
-
-    private sealed record Sending(long Term, LogPosition Position, IStorageFile File)
-    {
-        public long Asked { get; set; }
-
-        public long Bytes { get; set; }
-
-        public long ConfirmedBytes { get; set; }
-
-        public bool IsAllSent { get; set; }
     }
 }

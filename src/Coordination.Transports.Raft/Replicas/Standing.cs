@@ -45,6 +45,8 @@ internal sealed class Standing(
         Changed?.Invoke(led);
         if (HasCaughtUp)
             Begin();
+        else if (!isAlone && !Leads)
+            ensemble.Lead(false);
     }
 
     /// <summary>

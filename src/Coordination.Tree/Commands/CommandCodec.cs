@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
 using Coordination.Requests;
 using Coordination.Tree.Security;
@@ -53,6 +54,13 @@ internal static class CommandCodec
         command = new Command(default, timeMs, session, attach, xid, ackedXid, caller, body);
         fault = from.IsShort ? "the command ends too early" : from.Fault;
         return fault is null;
+    }
+
+    /// <summary>Replaces the time in a record. A record of another version stays as it is.</summary>
+    public static void SetTime(Span<byte> record, long timeMs)
+    {
+        if (record is [Version, ..])
+            BinaryPrimitives.TryWriteInt64LittleEndian(record[1..], timeMs);
     }
 
     /// <summary>

@@ -185,6 +185,53 @@ public sealed class CutOffReplicaTests
     });
 
     [Fact]
+    public Task Repeated_restarts_do_not_keep_the_session_of_a_dead_client() =>
+        Simulation.SweepAsync(3, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte leader = world.Leader;
+        byte served = (byte)(leader % 3 + 1);
+        await (await ConnectAsync(simulation, world.TransportOf(served))).DisposeAsync();
+        await using CoordinationClient living = await world.ConnectAsync("living", served);
+        SessionId kept = living.Session.Id;
+
+        // The time-out of 40 s begins for the last time at the second start, after 12 s.
+        var sessions = new List<int>();
+        for (int round = 0; round < 6; round++)
+        {
+            await world.StopAsync(served);
+            await world.PassAsync(1_000);
+            world.Start(served, 1, 2, 3);
+            await world.PassAsync(9_000);
+            sessions.Add(world.Replicas[leader].Ensemble.SessionCount);
+        }
+
+        Assert.Equal([2, 2, 2, 2, 2, 1], sessions);
+        Assert.Equal(kept, living.Session.Id);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task The_time_out_counts_from_a_late_answer() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte leader = world.Leader;
+        await using BareConnection client = await ConnectAsync(simulation, world.TransportOf(leader));
+
+        world.Network.Latency = static _ => TimeSpan.FromMilliseconds(300);
+        await client.SendAsync(new SyncRequest(ZPath.Root));
+        world.Network.Latency = static _ => TimeSpan.FromMilliseconds(1);
+        await world.PassAsync(39_990);
+        int before = world.Replicas[leader].Ensemble.SessionCount;
+        await world.PassAsync(500);
+
+        Assert.Equal((1, 0), (before, world.Replicas[leader].Ensemble.SessionCount));
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task A_client_that_it_has_disconnected_has_a_whole_time_out_to_come_back() =>
         Simulation.RunAsync(1, async simulation =>
     {

@@ -62,6 +62,7 @@ public sealed class MissedSnapshotTests
         world.Disk.Plan = (world.Disk.Steps + 1, DiskFault.Full);
 
         await Assert.ThrowsAnyAsync<Exception>(() => WriteAsync(simulation, replica, 500));
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1)); // The call may end before the token.
 
         Assert.Equal(7, world.Log.Lines.Count(line => line.Id == EventIds.NoRoomForSnapshot));
         Assert.Equal(StorageFault.Full, Assert.IsType<StorageException>(replica.Ensemble.Failure).Fault);

@@ -51,6 +51,23 @@ public sealed class NewestSnapshotTests
         Assert.InRange(recovered.Start.Index, snapshots[1].Index + 1, tree.Header.Position.Index - 10);
     });
 
+    [Fact]
+    public Task A_start_that_has_failed_loads_it_no_more() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        using DataDirectory directory = DataDirectory.Open(world.Disk, 1, new StorageOptions());
+        LogPosition position = directory.Snapshots.List()[0];
+        NewestSnapshot newest =
+            Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, entriesKept: 10, isAlone: true));
+        using IStorageFile file = Assert.IsAssignableFrom<IStorageFile>(directory.Snapshots.Open(position));
+
+        newest.Cancel();
+
+        Assert.Throws<OperationCanceledException>(() => newest.FaultOf(position));
+        Assert.Throws<OperationCanceledException>(
+            () => RestoredTree.TryLoad(file, position, directory.Snapshots.Cluster, out _, isOver: () => true));
+    });
+
     private static async Task<ReplicaUnderTest> FillAsync(Simulation simulation)
     {
         var world = new ReplicaUnderTest(simulation);

@@ -48,6 +48,18 @@ public sealed class SlowSnapshotTests
         ReplicaUnderTest[] worlds = await CatchUpAsync(simulation, TimeSpan.FromSeconds(1), writesMeanwhile: 200);
 
         Assert.Single(LinesOf(worlds[2], EventIds.SnapshotReceived));
+        Assert.Empty(worlds.SelectMany(world => LinesOf(world, EventIds.SnapshotOutdated)));
+    });
+
+    /// <summary>The writes are larger than two snapshots, so the leader does not keep them.</summary>
+    [Fact]
+    public Task The_leader_warns_of_one_that_is_outdated_when_it_arrives() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest[] worlds =
+            await CatchUpAsync(simulation, TimeSpan.FromSeconds(1), writesMeanwhile: 60, bytesMeanwhile: 300_000);
+
+        Assert.Equal(2, LinesOf(worlds[2], EventIds.SnapshotReceived).Length);
+        Assert.Single(worlds.SelectMany(world => LinesOf(world, EventIds.SnapshotOutdated)));
     });
 
     private static string[] LinesOf(ReplicaUnderTest world, int id) =>
@@ -55,7 +67,7 @@ public sealed class SlowSnapshotTests
 
     /// <summary>Replica 3 comes back, and gets a snapshot of four parts.</summary>
     private static async Task<ReplicaUnderTest[]> CatchUpAsync(
-        Simulation simulation, TimeSpan perPart, int writesMeanwhile = 0)
+        Simulation simulation, TimeSpan perPart, int writesMeanwhile = 0, int bytesMeanwhile = 0)
     {
         var network = new SimulatedNetwork(simulation);
         ReplicaUnderTest[] worlds = [.. Members.Select(member => new ReplicaUnderTest(simulation, member.Id)
@@ -74,7 +86,7 @@ public sealed class SlowSnapshotTests
         replicas[2] = Start(2);
         await simulation.TimeProvider.DelayAsync(perPart);
         if (writesMeanwhile > 0)
-            await WriteAsync("/meanwhile-", writesMeanwhile, bytes: 0);
+            await WriteAsync("/meanwhile-", writesMeanwhile, bytes: 0, bytesMeanwhile);
         await simulation.TimeProvider.DelayAsync(perPart * 19);
 
         Assert.Equal(replicas[0].Ensemble.LastZxid, replicas[2].Ensemble.LastZxid);
@@ -84,7 +96,7 @@ public sealed class SlowSnapshotTests
 
         RunningReplica Start(int i) => worlds[i].Start(network.Connect(Members[i].Id), Members);
 
-        async Task WriteAsync(string prefix, int times, int bytes)
+        async Task WriteAsync(string prefix, int times, int bytes, int passingBytes = 0)
         {
             await using CoordinationClient client = await CoordinationClient.ConnectAsync(
                 new ReplicaTransport(replicas[0].Ensemble),
@@ -94,7 +106,11 @@ public sealed class SlowSnapshotTests
                     Random = simulation.Random.Fork(prefix),
                 });
             for (int i = 0; i < times; i++)
+            {
                 await client.CreateAsync(prefix, new byte[bytes], CreateMode.PersistentSequential);
+                if (passingBytes > 0)
+                    await client.SetAsync(ZPath.Root, new byte[passingBytes]);
+            }
         }
     }
 

@@ -1,0 +1,69 @@
+using System.Diagnostics.CodeAnalysis;
+using Coordination.Raft;
+using Coordination.Transports.Raft.Peers;
+using Coordination.Transports.Raft.Storage;
+
+namespace Coordination.Transports.Raft.Replicas;
+
+/// <summary>
+/// One transfer of a snapshot, on the leader. On a fast link a few parts are on their way at once. One at a time would
+/// be slower than the writes if the link is also distant, and the receiver would never catch up.
+/// </summary>
+/// <param name="term">The leader's term.</param>
+/// <param name="position">The position of the snapshot.</param>
+/// <param name="file">The snapshot.</param>
+/// <param name="time">The clock.</param>
+internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorageFile file, TimeProvider time)
+{
+    private const int PartBytes = 1 << 20;
+    private const int MostUnconfirmedParts = 4;
+
+    // Heartbeats wait behind the parts. This is well below an election time-out at the default tick.
+    private static readonly TimeSpan LongestQueue = TimeSpan.FromMilliseconds(300);
+
+    private readonly long _begun = time.GetTimestamp();
+    private long _sentBytes;
+
+    public LogPosition Position => position;
+
+    public IStorageFile File => file;
+
+    /// <summary>When the receiver has last asked, as a timestamp.</summary>
+    public long Asked { get; set; }
+
+    /// <summary>The length of the file; 0 until it is known.</summary>
+    public long Bytes { get; set; }
+
+    public long ConfirmedBytes { get; private set; }
+
+    /// <summary>
+    /// Whether the next answer follows the check of a large snapshot. That takes seconds for a million znodes.
+    /// </summary>
+    public bool AwaitsCheck => Bytes > PartBytes && Bytes - ConfirmedBytes <= PartBytes;
+
+    /// <summary>As many parts as pass in <see cref="LongestQueue"/> at the speed so far, and at least one.</summary>
+    private int Window => (int)Math.Clamp(
+        LongestQueue.Ticks * (ConfirmedBytes / PartBytes) / Math.Max(1, time.GetElapsedTime(_begun).Ticks),
+        1,
+        MostUnconfirmedParts);
+
+    /// <summary>Notes that the receiver has all bytes before an offset.</summary>
+    public void Confirm(long offset)
+    {
+        if (offset > ConfirmedBytes && offset <= _sentBytes) // Any other one answers an earlier transfer.
+            ConfirmedBytes = offset;
+    }
+
+    /// <summary>Reads the next part; false if all are sent, or if too many are unconfirmed.</summary>
+    public bool TryReadPart([NotNullWhen(true)] out PeerMessage.SnapshotPart? part)
+    {
+        part = null;
+        if (_sentBytes >= Math.Min(Bytes, ConfirmedBytes + (Window * PartBytes)))
+            return false;
+        byte[] bytes = new byte[Math.Min(PartBytes, Bytes - _sentBytes)];
+        int read = file.Read(_sentBytes, bytes);
+        part = new PeerMessage.SnapshotPart(term, position, _sentBytes, Bytes, bytes.AsMemory(0, read));
+        _sentBytes += bytes.Length;
+        return true;
+    }
+}

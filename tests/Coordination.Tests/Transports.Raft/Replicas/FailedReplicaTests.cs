@@ -1,0 +1,24 @@
+using Coordination.Testing;
+using Coordination.Tests.Transports.Raft.Backups;
+using Coordination.Transports.Raft.Replicas;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>A replica that has failed never serves again. A client without another transport does not wait.</summary>
+public sealed class FailedReplicaTests
+{
+    [Fact]
+    public Task Its_client_and_a_new_one_are_told_so() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new ReplicaUnderTest(simulation);
+        await using RunningReplica replica = world.Start();
+        await using CoordinationClient client = await BackupWorld.ConnectAsync(simulation, replica);
+        world.Disk.MakeReadOnly();
+
+        await Assert.ThrowsAsync<OutcomeUnknownException>(async () => await client.CreateAsync("/a"));
+        var later = await Assert.ThrowsAsync<ObjectDisposedException>(async () => await client.ExistsAsync("/a"));
+        await Assert.ThrowsAsync<ObjectDisposedException>(() => BackupWorld.ConnectAsync(simulation, replica));
+
+        Assert.Contains("has failed", later.Message, StringComparison.Ordinal);
+    });
+}

@@ -2,7 +2,9 @@ namespace Coordination;
 
 /// <summary>
 /// A change that a watch reports. A client gets events in the order of the changes, and gets each event before any
-/// answer that shows the change.
+/// answer that shows the change. After a reconnect an event may come later: if the server is too busy to arm the watch
+/// at once, or if the client has to read what it has missed. <see cref="WatchOptions.IncludeProgress"/> tells up to
+/// which change all events have come.
 /// </summary>
 /// <param name="Type">The kind of change.</param>
 /// <param name="Path">The path of the changed znode, relative to the client's chroot.</param>

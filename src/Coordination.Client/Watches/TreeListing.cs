@@ -104,7 +104,7 @@ internal sealed class TreeListing
 
     // After any other failure the caller begins anew or gives up. If the root was refused, it has lost nothing.
     private bool MayGoOn(ZPath path, ErrorCode code, int attempt) =>
-        path != Root && WatchRetries.IsDueIfBusy(code, attempt);
+        path != Root && WatchRetries.IsDueForPart(code, attempt);
 
     /// <summary>
     /// Reads several znodes in one request. Returns false if that is impossible: Apache ZooKeeper's multi-read lists

@@ -159,7 +159,8 @@ internal sealed partial class WatchArmer(
     // Streams that the watch serves already keep it. Only those that the request was made for are refused.
     private void OnRefused(SharedWatch watch, in Answer<Response> answer)
     {
-        if (watch.UnarmedStreams > 0 && WatchRetries.IsDueIfBusy(answer.Code, watch.Refusals))
+        bool namesLimit = answer.Body is CallFailure;
+        if (watch.UnarmedStreams > 0 && !namesLimit && WatchRetries.IsDueIfBusy(answer.Code, watch.Refusals))
         {
             watch.IsPausing = true;
             _ = LaterAsync(watch.Refusals++, () =>

@@ -28,7 +28,7 @@ internal sealed class WatchHub
         _progress = new ProgressTeller(_watches);
     }
 
-    /// <summary>Events received so far. An event's number is this count, the event itself included.</summary>
+    /// <summary>Events and differences so far. An event's number is this count, the event itself included.</summary>
     public long EventCount { get; private set; }
 
     /// <summary>A server serves the session: arms everything there.</summary>
@@ -132,14 +132,13 @@ internal sealed class WatchHub
     }
 
     /// <summary>A stream has read what exists. False if its watch has had a gap in the meantime.</summary>
-    public bool Synchronize(WatchStream stream, TreeListing listing)
+    /// <param name="stream">The stream.</param>
+    /// <param name="listing">What exists.</param>
+    /// <param name="gaps">The <see cref="SharedWatch.Gaps"/> of its watch before the listing began.</param>
+    public bool Synchronize(WatchStream stream, TreeListing listing, int gaps)
     {
-        if (stream.Watch is { } shared && (shared.IsInGap || shared.Gaps != stream.GapsBeforeListing))
-        {
-            stream.GapsBeforeListing = shared.Gaps;
+        if (stream.Watch is { } shared && (shared.IsInGap || shared.Gaps != gaps))
             return false;
-        }
-
         stream.Watch?.LearnExistence(listing.Znodes.Count > 0);
         if (stream.Watch is { OwesDifference: true } watch)
             Miss(stream, watch.MissedSince);
@@ -177,6 +176,7 @@ internal sealed class WatchHub
         bool exists = listing.Znodes.Count > 0;
         watch.PayDifference(exists);
 
+        EventCount++; // No part of a listing that a stream has read so far includes the difference.
         foreach (WatchEvent change in difference)
             Deliver(watch, change, See(change, _core.StateInside), EventCount);
         foreach (HeldEvent held in later)

@@ -43,33 +43,38 @@ internal sealed class WatchReader : IThreadPoolWorkItem
 
     private static async ValueTask<bool> TryReadExistingAsync(ClientCore core, WatchStream stream)
     {
+        int gaps = await PassGapAsync(core, () => stream.Watch).ConfigureAwait(false);
         TreeListing listing = await TreeListing
             .ReadAsync(core, stream.FullPath, stream.IsRecursive, int.MaxValue).ConfigureAwait(false);
-        return await TellAsync(core, hub => (hub.Synchronize(stream, listing), stream.Watch)).ConfigureAwait(false);
+        bool isTold = false;
+        core.WithWatches(stream, (hub, told) => isTold = hub.Synchronize(told, listing, gaps));
+        return isTold;
     }
 
     private static async ValueTask<bool> TryReadDifferenceAsync(ClientCore core, SharedWatch watch)
     {
+        await PassGapAsync(core, () => watch).ConfigureAwait(false);
         TreeListing listing = await TreeListing
             .ReadAsync(core, watch.Path, watch.IsRecursive, MostCompared).ConfigureAwait(false);
         if (listing.Znodes.Count == 0)
             listing.MissingSince = await FindMissingSinceAsync(core, watch.Path).ConfigureAwait(false);
-        return await TellAsync(core, hub => (hub.TellDifference(watch, listing), watch)).ConfigureAwait(false);
+        bool isTold = false;
+        core.WithWatches(watch, (hub, told) => isTold = hub.TellDifference(told, listing));
+        return isTold;
     }
 
-    /// <summary>Tells a listing; false if it has to be read again. During a gap that waits for a moment.</summary>
-    private static async ValueTask<bool> TellAsync(
-        ClientCore core, Func<WatchHub, (bool IsTold, SharedWatch? Watch)> tell)
+    /// <summary>Waits while a watch is in a gap, as a listing is of no use then. Returns its count of gaps.</summary>
+    private static async ValueTask<int> PassGapAsync(ClientCore core, Func<SharedWatch?> watchOf)
     {
-        (bool isTold, bool isInGap) = (false, false);
-        core.WithWatches(tell, (hub, inside) =>
+        while (true)
         {
-            (isTold, SharedWatch? watch) = inside(hub);
-            isInGap = watch is { IsInGap: true };
-        });
-        if (!isTold && isInGap)
+            int? gaps = null;
+            core.WithWatches(watchOf, (_, find) =>
+                gaps = find() is { Streams.Count: > 0 } watch ? (watch.IsInGap ? null : watch.Gaps) : 0);
+            if (gaps is { } passed)
+                return passed;
             await core.Clock.DelayAsync(GapPause).ConfigureAwait(false);
-        return isTold;
+        }
     }
 
     /// <summary>
@@ -102,6 +107,7 @@ internal sealed class WatchReader : IThreadPoolWorkItem
             {
                 if (await _tryRead().ConfigureAwait(false))
                     return;
+                refusals = 0;
             }
             catch (CoordinationException) when (PlantedBugs.IsOn(PlantedBugs.ReadersEndInSilence))
             {

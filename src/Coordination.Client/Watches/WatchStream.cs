@@ -57,15 +57,11 @@ internal sealed class WatchStream(
     /// <summary>Whether the existing znodes are being read for it. Inside the gate.</summary>
     public bool IsReadingExisting { get; private set; }
 
-    /// <summary>The <see cref="SharedWatch.Gaps"/> of its watch when that reading began. Inside the gate.</summary>
-    public int GapsBeforeListing { get; set; }
-
     /// <summary>The server has the watch: from here on nothing is missed. Inside the gate.</summary>
     public void Arm(Zxid zxid, ConnectionState state)
     {
         IsArmed = true;
         IsReadingExisting = _includesExisting;
-        GapsBeforeListing = Watch?.Gaps ?? 0;
         var armed = new WatchEvent(WatchEventType.Armed, Path, zxid, state);
         Push(armed, static (PushedStream<WatchEvent> stream, in WatchEvent armed) =>
         {

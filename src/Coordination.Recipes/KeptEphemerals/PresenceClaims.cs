@@ -46,7 +46,7 @@ internal sealed class PresenceClaims
             if (name.IsTaken(one, created))
                 return false;
             // An older znode was replaced since. The next look finds that out.
-            if (name.Owner is null || created > name.Created)
+            if (name.Owner is null || created >= name.Created)
                 _names[one.Path] = name with { Created = created, Owner = one, MayBeLeft = false };
             return true;
         }

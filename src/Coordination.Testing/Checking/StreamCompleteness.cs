@@ -12,6 +12,7 @@ internal sealed class StreamCompleteness
     private readonly List<WatchEvent> _expected = [];
     private readonly List<(WatchEvent Told, Zxid HappenedBefore)> _coalesced = [];
     private readonly Dictionary<ZPath, Stat?> _existing = [];
+    private Zxid? _synced;
     private Zxid _syncedBefore;
     private int _next;
 
@@ -58,7 +59,7 @@ internal sealed class StreamCompleteness
                 _existing[seen.Path] = seen.Stat;
                 return;
             case WatchEventType.Synced:
-                _syncedBefore = happenedBefore;
+                (_synced, _syncedBefore) = (seen.Zxid, happenedBefore);
                 return;
             case WatchEventType.None:
                 return;
@@ -73,6 +74,8 @@ internal sealed class StreamCompleteness
                 return;
         }
 
+        if (seen.Zxid <= _synced)
+            throw Broken($"yields {seen}, although it was synced at {_synced}");
         int at = _next;
         while (at < _expected.Count && !IsSame(_expected[at], seen))
             at++;

@@ -70,7 +70,7 @@ internal sealed class HistoryFollower(
             client, token => client.ReadInPartsAsync(reads, options: null, token), PassingRefusal.IsOfLook,
             cancellationToken).ConfigureAwait(false);
 
-        // The answer may show later changes, whose events have come before it.
+        // The answer may show later changes, whose events have usually come before it.
         events.TakeThose(history.Add);
         for (int i = 0; i < unread.Length; i++)
         {

@@ -76,13 +76,13 @@ public sealed class ArmingTests
         Assert.IsType<GetAclRequest>(Assert.Single(scripted.Server.Sent.Skip(sent)).Body);
     }
 
-    [Theory, InlineData(5, true), InlineData(6, false)]
-    public void A_new_stream_asks_a_busy_server_six_times(int refusals, bool isArmed)
+    [Theory, InlineData(12, true), InlineData(13, false)]
+    public void A_new_stream_asks_a_busy_server_thirteen_times(int refusals, bool isArmed)
     {
         ScriptedClient scripted = ScriptedClient.Connected();
         ValueTask<bool> waiting = scripted.Client.WatchAsync("/a").GetAsyncEnumerator().MoveNextAsync();
 
-        for (int asked = 1; asked <= 6; asked++)
+        for (int asked = 1; asked <= 13; asked++)
         {
             PassUntil(scripted, () => scripted.Server.SentOf<AddWatchRequest>().Count() == asked);
             scripted.Server.AnswerLast<AddWatchRequest>(
@@ -187,7 +187,7 @@ public sealed class ArmingTests
         });
 
         Assert.Equal(ErrorCode.ThrottledOp, scripted.Fails<RequestRejectedException, bool>(waiting).Code);
-        Assert.InRange(refused.Count, 2, 10);
+        Assert.Equal(13, refused.Count);
     }
 
     [Fact]

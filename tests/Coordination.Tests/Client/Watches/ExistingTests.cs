@@ -125,6 +125,31 @@ public sealed class ExistingTests
     }
 
     [Fact]
+    public void A_difference_that_is_told_during_the_listing_follows_it()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected();
+        EventReader reader = WatchStreamTests.Armed(
+            scripted, "/a", new WatchOptions { IncludeExisting = true, Recursive = true });
+        scripted.Server.AnswerLast<MultiReadRequest>(20, Listing([["b"]]));
+        scripted.Clock.RunPosted();
+        ScriptedConnection server = scripted.Reconnect();
+        scripted.Accept();
+        server.AnswerLast<SetWatchesRequest>(30, new SetWatchesResponse(IsComplete: false));
+        scripted.Clock.RunPosted();
+
+        // The listing goes a level deeper. The difference is too large to compare, and ends with its first read.
+        server.Answer(server.SentOf<MultiReadRequest>().First().Xid, 30, Listing([["c"]]));
+        string[] many = [.. Enumerable.Range(0, 5_000).Select(i => $"{i}")];
+        server.Answer(server.SentOf<MultiReadRequest>().ElementAt(1).Xid, 30, Listing([many]));
+        scripted.Clock.RunPosted();
+        server.AnswerLast<MultiReadRequest>(30, Listing([[]]));
+        List<WatchEvent> seen = reader.Read();
+
+        Assert.Equal(WatchEventType.Synced, seen[^2].Type);
+        Assert.Equal((WatchEventType.Changed, "/a", true), (seen[^1].Type, seen[^1].Path.Value, seen[^1].Coalesced));
+    }
+
+    [Fact]
     public void Events_that_were_too_many_during_the_listing_become_one_coalesced()
     {
         ScriptedClient scripted = ScriptedClient.Connected();

@@ -9,6 +9,7 @@ internal sealed class ClusterFaults(ReplicaCluster cluster, ClusterWork work, Ra
     private const string OneWay = "cut one way";
     private const string Deserted = "cut from its clients";
     private const string Filled = "full file system";
+    private const string Replaced = "lost disk";
     private const string Blackout = "power cut for all";
     private const string FailingSync = "failing sync";
 
@@ -22,6 +23,9 @@ internal sealed class ClusterFaults(ReplicaCluster cluster, ClusterWork work, Ra
 
     /// <summary>The faults that show whether answered writes were synced, if the cluster has faulty disks.</summary>
     public static string[] OfDisk => [Blackout, FailingSync];
+
+    /// <summary>The faults that a cluster survives only with <see cref="ReplicaCluster.AutoJoinFlag"/>.</summary>
+    public static string[] OfAutoJoin => [Replaced];
 
     /// <summary>All that can be done to a replica.</summary>
     public IEnumerable<(string Name, Func<int, Task> Deed)> For(int victim)
@@ -42,6 +46,8 @@ internal sealed class ClusterFaults(ReplicaCluster cluster, ClusterWork work, Ra
             yield return (Deserted, DesertAsync);
         }
 
+        if (cluster.JoinsByItself)
+            yield return (Replaced, ReplaceAsync);
         if (cluster.Replicas[victim].Disk.IsSmall)
             yield return (Filled, FillAsync);
         if (!cluster.Replicas[victim].Disk.IsFaulty)
@@ -122,6 +128,18 @@ internal sealed class ClusterFaults(ReplicaCluster cluster, ClusterWork work, Ra
         Assert.Equal(0, await cluster.Replicas[replica].EndAsync());
         await cluster.Replicas[replica].KillAsync();
         cluster.Start(replica);
+    }
+
+    /// <summary>A replica with an empty disk takes the place of its predecessor, and votes again.</summary>
+    private async Task ReplaceAsync(int replica)
+    {
+        ReplicaProcess lost = cluster.Replicas[replica];
+        await lost.KillAsync();
+        lost.Disk.Replace();
+        cluster.Start(replica);
+        await Pace.WaitUntilAsync(
+            async () => await lost.FindModeAsync() is not null && await lost.CountVotersAsync() == ReplicaCluster.Size,
+            $"Replica {replica + 1} does not vote again.");
     }
 
     private async Task CutPowerAsync(int replica)

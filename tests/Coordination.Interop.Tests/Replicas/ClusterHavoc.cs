@@ -22,7 +22,8 @@ internal sealed class ClusterHavoc
         (_cluster, _random) = (cluster, new Random(seed));
         string[] ofKernel = cluster.Network.LosesPackets ? ClusterFaults.OfKernel : [];
         string[] ofDisk = cluster.Replicas.Any(replica => replica.Disk.IsFaulty) ? ClusterFaults.OfDisk : [];
-        _due = new Queue<string>([.. ClusterFaults.OfLeader, .. ofKernel, .. ofDisk]);
+        string[] ofMembers = cluster.JoinsByItself ? ClusterFaults.OfAutoJoin : [];
+        _due = new Queue<string>([.. ClusterFaults.OfLeader, .. ofKernel, .. ofDisk, .. ofMembers]);
     }
 
     /// <summary>The faults that the cluster has survived.</summary>

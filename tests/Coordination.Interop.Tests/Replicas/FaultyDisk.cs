@@ -85,6 +85,14 @@ internal sealed class FaultyDisk
     /// <summary>Gives back the room that <see cref="Fill"/> has taken.</summary>
     public void MakeRoom() => File.Delete(_filler);
 
+    /// <summary>Replaces the disk by an empty one. Its process has ended.</summary>
+    public void Replace()
+    {
+        Data.Delete(recursive: true);
+        Data.Create();
+        Array.ForEach(_kept.GetFiles(), static file => file.Delete());
+    }
+
     /// <summary>Whether a file has reached a length, and no file of this length has unsynced writes.</summary>
     public bool IsSynced(FileInfo file, long length)
     {

@@ -4,6 +4,7 @@ namespace Coordination.Interop.Tests.Replicas;
 internal sealed class ReplicaCluster : IAsyncDisposable
 {
     public const int Size = 3;
+    public const string AutoJoinFlag = "--auto-join";
 
     /// <param name="folder">A folder for the secret of the cluster.</param>
     /// <param name="network">The network.</param>
@@ -22,6 +23,9 @@ internal sealed class ReplicaCluster : IAsyncDisposable
 
     /// <summary>Further flags of each server.</summary>
     public string[] Flags { get; init; } = [];
+
+    /// <summary>Whether a replica with an empty directory replaces the member with its number.</summary>
+    public bool JoinsByItself => Flags.Contains(AutoJoinFlag);
 
     /// <summary>As clients take it: all of them.</summary>
     public string ConnectString => string.Join(',', Replicas.Select(replica => replica.ConnectString));

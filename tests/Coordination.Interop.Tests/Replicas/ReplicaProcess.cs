@@ -97,23 +97,27 @@ internal sealed class ReplicaProcess(int place, IReplicaNetwork network, FaultyD
     public Task ThawAsync() => SignalAsync("CONT");
 
     /// <summary>Its mode: <c>leader</c> or <c>follower</c>; null while it serves nobody.</summary>
-    public Task<string?> FindModeAsync() => FindAsync("Mode: ");
+    public Task<string?> FindModeAsync() => FindAsync("srvr", "Mode: ");
 
     /// <summary>The zxid of the last write that it has applied; null if it does not answer.</summary>
     public async Task<long?> FindZxidAsync() =>
-        await FindAsync("Zxid: 0x") is { } digits ? Convert.ToInt64(digits, fromBase: 16) : null;
+        await FindAsync("srvr", "Zxid: 0x") is { } digits ? Convert.ToInt64(digits, fromBase: 16) : null;
+
+    /// <summary>How many members vote, as far as it knows; null if it does not answer.</summary>
+    public async Task<int?> CountVotersAsync() =>
+        await FindAsync("mntr", "zk_quorum_size\t") is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : null;
 
     public async ValueTask DisposeAsync() => await KillAsync();
 
-    // Returns the rest of a line of srvr.
-    private async Task<string?> FindAsync(string begin)
+    // Returns the rest of a line in the answer to a four-letter word.
+    private async Task<string?> FindAsync(string word, string begin)
     {
         using var late = new CancellationTokenSource(AnswerTimeout, TimeProvider.System);
         try
         {
             using var client = new TcpClient();
             await client.ConnectAsync(_clients, late.Token);
-            await client.GetStream().WriteAsync("srvr"u8.ToArray(), late.Token);
+            await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(word), late.Token);
             using var reader = new StreamReader(client.GetStream(), Encoding.ASCII);
             string[] lines = (await reader.ReadToEndAsync(late.Token)).Split('\n');
             return Array.Find(lines, line => line.StartsWith(begin, StringComparison.Ordinal))?[begin.Length..];

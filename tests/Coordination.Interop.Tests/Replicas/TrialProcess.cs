@@ -60,7 +60,10 @@ internal static class TrialProcess
     {
         FaultyDisk[] real = await FaultyDisk.CreateAsync(folder, ReplicaCluster.Size - 1);
         FaultyDisk small = await FaultyDisk.MountSmallAsync(folder);
-        await using var cluster = new ReplicaCluster(folder, new NamespaceNetwork(lab), [.. real, small]);
+        await using var cluster = new ReplicaCluster(folder, new NamespaceNetwork(lab), [.. real, small])
+        {
+            Flags = [ReplicaCluster.AutoJoinFlag],
+        };
         await ClusterTrial.RunAsync(cluster);
     }
 }

@@ -48,15 +48,7 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
     /// Whether the server has refused to arm it again, and has not armed it since. Answers then show changes whose
     /// events have not come, so a listing that is read meanwhile cannot be told.
     /// </summary>
-    public bool IsInGap
-    {
-        get;
-        set
-        {
-            Gaps += field && !value ? 1 : 0;
-            field = value;
-        }
-    }
+    public bool IsInGap { get; private set; }
 
     /// <summary>How many gaps have ended.</summary>
     public int Gaps { get; private set; }
@@ -133,6 +125,16 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
             return;
         _streams[to] = _streams[from];
         _streams[to].Index = to;
+    }
+
+    public void BeginGap() => IsInGap = true;
+
+    /// <summary>The server has armed it again.</summary>
+    public void EndGap()
+    {
+        if (IsInGap)
+            Gaps++;
+        IsInGap = false;
     }
 
     public void Owe(Zxid? since)

@@ -159,7 +159,7 @@ internal sealed partial class WatchArmer(
     // Streams that the watch serves already keep it. Only those that the request was made for are refused.
     private void OnRefused(SharedWatch watch, in Answer<Response> answer)
     {
-        bool namesLimit = answer.Body is CallFailure;
+        bool namesLimit = answer.Body is CallFailure; // The limit of watches does not pass by itself.
         if (watch.UnarmedStreams > 0 && !namesLimit && WatchRetries.IsDueIfBusy(answer.Code, watch.Refusals))
         {
             watch.IsPausing = true;
@@ -226,7 +226,8 @@ internal sealed partial class WatchArmer(
         foreach (SharedWatch watch in rearming.Watches)
         {
             List<HeldEvent>? replay = !isComplete ? null : watch.Waiting is { } waiting ? waiting.Take() : [];
-            (watch.Waiting, watch.IsInGap) = (null, false);
+            watch.Waiting = null;
+            watch.EndGap();
             if (replay is not null)
                 hub.TellReplay(watch, replay);
             watch.Arming = WatchArming.Armed; // Its own replay was told whole, also if it has an event twice.
@@ -259,7 +260,7 @@ internal sealed partial class WatchArmer(
         }
 
         Await(rearming);
-        rearming.Watches.ForEach(static watch => watch.IsInGap = true);
+        rearming.Watches.ForEach(static watch => watch.BeginGap());
         if (!passes)
         {
             Send(rearming.Split(oneShots.Contains));

@@ -70,7 +70,11 @@ internal sealed class WatchReader : IThreadPoolWorkItem
         {
             int? gaps = null;
             core.WithWatches(watchOf, (_, find) =>
-                gaps = find() is { Streams.Count: > 0 } watch ? (watch.IsInGap ? null : watch.Gaps) : 0);
+            {
+                SharedWatch? watch = find();
+                if (watch is not { IsInGap: true, Streams.Count: > 0 })
+                    gaps = watch?.Gaps ?? 0;
+            });
             if (gaps is { } passed)
                 return passed;
             await core.Clock.DelayAsync(GapPause).ConfigureAwait(false);

@@ -167,6 +167,20 @@ public sealed class StreamCompletenessTests
         Assert.Equal(yieldsCreation ? null : typeof(CheckFailedException), gap?.GetType());
     }
 
+    [Theory, InlineData(4, true), InlineData(5, false)]
+    public void No_event_follows_that_is_as_old_as_synced(long synced, bool isRight)
+    {
+        Change[] changes = [new(new Zxid(5), WatchEventType.NodeCreated, "/a")];
+        ObservedStream stream = Begin(recursive: false, happened: 5);
+        stream.Add(Armed);
+        stream.Add(new WatchEvent(WatchEventType.Synced, "/a", new Zxid(synced)));
+        stream.Add(Seen(WatchEventType.NodeCreated, "/a", 5));
+
+        Exception? fault = Record.Exception(() => new StreamCompleteness(stream, changes).Check(true));
+
+        Assert.Equal(isRight ? null : typeof(CheckFailedException), fault?.GetType());
+    }
+
     [Theory, InlineData(1, false), InlineData(2, true), InlineData(3, false)]
     public void A_transaction_that_sets_a_znode_twice_has_two_events(int yielded, bool isRight)
     {

@@ -3,6 +3,7 @@ using Coordination.Testing;
 using Coordination.Testing.Contracts;
 using Coordination.Tests.Ensemble;
 using Coordination.Transports;
+using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Peers;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -209,6 +210,22 @@ public sealed class CutOffReplicaTests
 
         Assert.Equal([2, 2, 2, 2, 2, 1], sessions);
         Assert.Equal(kept, living.Session.Id);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_leader_that_has_stepped_down_says_so_at_once() => Simulation.SweepAsync(5, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte leader = world.Leader;
+        int lines = world.LogOf(leader).Lines.Count;
+
+        world.CutOff(leader);
+        while (!world.LogOf(leader).Lines.Skip(lines).Any(static line => line.Id == EventIds.LeaderLost))
+            await world.PassAsync(1);
+
+        Assert.NotEqual("leader", world.Replicas[leader].Ensemble.Mode);
         await world.StopAllAsync();
     });
 

@@ -26,6 +26,20 @@ public sealed class DiskStorageTests : IDisposable
         }
     }
 
+    /// <summary>Its handle comes from a stream that nobody keeps.</summary>
+    [Fact]
+    public void A_new_file_stays_open_after_a_garbage_collection()
+    {
+        _storage.CreateDirectory("log");
+        using IStorageFile file = _storage.Create("log/a");
+
+        GC.Collect();
+        GC.WaitForPendingFinalizers();
+        file.Write(0, "kept"u8);
+
+        Assert.Equal(4, file.Length);
+    }
+
     [Fact]
     public void Files_that_are_deleted_without_waiting_lose_their_names_at_once()
     {

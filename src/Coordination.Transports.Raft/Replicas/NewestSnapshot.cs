@@ -1,7 +1,6 @@
 using Coordination.Raft;
 using Coordination.Transports.Raft.Internal;
 using Coordination.Transports.Raft.Storage;
-using Coordination.Work;
 
 namespace Coordination.Transports.Raft.Replicas;
 

@@ -7,8 +7,8 @@ namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
 /// One transfer of a snapshot, on the leader. On a fast link a few parts are on their way at once. One at a time would
-/// be slower than the writes if the link is also distant, and the receiver would never catch up. If a part takes more than
-/// 150 ms, the parts stay single.
+/// be slower than the writes if the link is also distant, and the receiver would never catch up. If a part takes more
+/// than 150 ms, the parts stay single.
 /// </summary>
 /// <param name="term">The leader's term.</param>
 /// <param name="position">The position of the snapshot.</param>

@@ -26,12 +26,10 @@ internal sealed partial class WatchArmer(
     private OneModeConnection? _foreign;
 
     /// <summary>
-    /// Whether requests that arm watches again are unanswered. Events that come in the meantime may be late.
+    /// Whether requests that arm watches again are unanswered. Events that come in the meantime may be late. A
+    /// replay may come at any moment. Our server also replays for a session that was opened by a plain handshake.
     /// </summary>
     public bool IsRearming => _rearmings > 0;
-
-    /// <summary>Whether a replay may come at any moment.</summary>
-    public bool MayReplay => IsRearming && _foreign is null;
 
     /// <summary>
     /// How many replays have ended while others were due. After each, events that a watch has been told may come again.

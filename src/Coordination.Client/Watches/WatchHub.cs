@@ -288,7 +288,7 @@ internal sealed class WatchHub
 
     private void Receive(SharedWatch watch, in HeldEvent held, WatchEvent seen)
     {
-        if (!watch.Admit(held.Change, _armer.MayReplay, _armer.ReplayCount))
+        if (!watch.Admit(held.Change, _armer.IsRearming, _armer.ReplayCount))
         {
             if (watch.OwesDifference)
                 _armer.Settle(watch);

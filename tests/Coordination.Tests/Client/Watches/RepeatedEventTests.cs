@@ -72,6 +72,17 @@ public sealed class RepeatedEventTests
         Assert.Equal(transaction.Split(' ').Where(change => change[1] == 'b'), below);
     }
 
+    [Fact]
+    public void A_replay_repeats_nothing_in_a_session_that_a_plain_handshake_has_opened()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected(remembersAnswers: false);
+
+        (string[] above, string[] below) = TellWhileOneWatchIsThrottled("Db Sc", scripted, remembersAnswers: false);
+
+        Assert.Equal(["Db", "Sc"], above);
+        Assert.Equal(["Db"], below);
+    }
+
     /// <summary>The stream is told what is certain, and the client reads what the change has left.</summary>
     [Theory]
     [InlineData("Cc Dc Cc Sb", "Cc Dc")]
@@ -123,10 +134,10 @@ public sealed class RepeatedEventTests
 
     /// <summary>Lets the client ask for each of its two watches by itself, and returns the xids.</summary>
     private static (ScriptedConnection Server, int Plain, int Recursive) ReconnectWithTwoRequests(
-        ScriptedClient scripted)
+        ScriptedClient scripted, bool remembersAnswers = true)
     {
         ScriptedConnection server = scripted.Reconnect();
-        scripted.Accept();
+        scripted.Accept(remembersAnswers: remembersAnswers);
         server.AnswerLast<SetWatchesRequest>(17, null, ErrorCode.BadArguments);
         SentRequest[] sent = [.. server.SentOf<SetWatchesRequest>()];
         return (server, sent[1].Xid, sent[2].Xid);
@@ -137,11 +148,11 @@ public sealed class RepeatedEventTests
     /// its replay. Returns what the two streams yield.
     /// </summary>
     private static (string[] Above, string[] Below) TellWhileOneWatchIsThrottled(
-        string transaction, ScriptedClient scripted)
+        string transaction, ScriptedClient scripted, bool remembersAnswers = true)
     {
         EventReader above = WatchStreamTests.Armed(scripted, "/a", new WatchOptions { Recursive = true });
         EventReader below = WatchStreamTests.Armed(scripted, "/a/b");
-        (ScriptedConnection server, int plain, int recursive) = ReconnectWithTwoRequests(scripted);
+        (ScriptedConnection server, int plain, int recursive) = ReconnectWithTwoRequests(scripted, remembersAnswers);
         server.Answer(plain, 17, null, ErrorCode.ThrottledOp);
         server.Answer(recursive, 17, Complete);
 

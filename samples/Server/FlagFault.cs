@@ -20,7 +20,7 @@ internal static class FlagFault
         ["--data"] = "the path of a directory",
         ["--id"] = "the number of this replica, from 1 to 7",
         ["--peers"] = "every replica as ID=HOST:PORT, with commas between",
-        ["--peer-secret-file"] = File + " that is not empty",
+        ["--peer-secret-file"] = File,
         ["--accepted-peer-secret-file"] = File,
         ["--peer-tls-cert"] = File,
         ["--peer-tls-key"] = File,

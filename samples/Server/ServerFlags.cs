@@ -178,7 +178,7 @@ internal sealed class ServerFlags
         DataFlag => Durable is { } own && !string.IsNullOrWhiteSpace(value) && Is(own.Directory = value),
         "--peers" => Durable is { } own && TryName(own, value),
         "--peer-secret-file" => Durable is { } own && File.Exists(value)
-            && (own.PeerSecret = File.ReadAllText(value).Trim()).Length > 0,
+            && Is(own.PeerSecret = File.ReadAllText(value).Trim()),
         "--accepted-peer-secret-file" => Durable is { } own && File.Exists(value)
             && Is(own.AcceptedPeerSecret = File.ReadAllText(value).Trim()),
         "--peer-tls-cert" => CanRead(value) && Is(_peerCertificate = value),
@@ -267,6 +267,8 @@ internal sealed class ServerFlags
                 replica.Tick = TimeSpan.FromMilliseconds(heartbeat);
             tickMs = UsualTickMs;
             replica.FixedPeers = !replica.AllowReconfiguration && !replica.AutoJoin;
+            if (replica.PeerSecret is "")
+                return "--peer-secret-file names an empty file.";
             if (!TrySecure(replica))
                 return "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of use only together.";
         }

@@ -48,7 +48,7 @@ public sealed class FlagFaultTests
     }
 
     [Theory]
-    [InlineData("--peers 1=a:1 --peer-secret-file EMPTY", "--peer-secret-file ")]
+    [InlineData("--peers 1=a:1 --peer-secret-file EMPTY", "--peer-secret-file names an empty file.")]
     [InlineData("--peer-tls-key EMPTY", "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of no use without ")]
     public void A_protection_that_would_not_be_on_is_refused(string arguments, string expected)
     {

@@ -55,13 +55,11 @@ internal sealed class QueueWorld(Testing.Simulation simulation)
         await taking;
     }
 
-    // Who crashes may have done an item and not have said so.
+    // Who crashes may have put or done an item and not have said so.
     private async Task<bool> IsAllDoneAsync(SimulatedProcess process)
     {
         if (_put.Any(name => !_completing.TryGetValue(name, out SimulatedProcess? last) || !last.IsCrashed))
             return false;
-        if (_put.Count == 0)
-            return true;
         try
         {
             return !(await process.Client.GetChildrenAsync(Path)).Names
@@ -70,6 +68,10 @@ internal sealed class QueueWorld(Testing.Simulation simulation)
         catch (SessionExpiredException)
         {
             return false; // What ended it began before the peace.
+        }
+        catch (RequestRejectedException missing) when (missing.Code == ErrorCode.NoNode)
+        {
+            return _put.Count == 0;
         }
     }
 

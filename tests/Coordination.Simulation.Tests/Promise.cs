@@ -87,8 +87,8 @@ internal sealed record Promise(string Text, string Checkers, string[] Reports, s
     [
         new(
             "No write is mistaken for a retry and lost when its session moves between plain and full connections.",
-            "OutcomeAgreement",
-            ["was acknowledged before it happened"],
+            "LogAgreement, OutcomeAgreement",
+            ["was acknowledged before it happened", "while in the log it is"],
             [PlantedBugs.KeepsPlainXids]),
     ];
 

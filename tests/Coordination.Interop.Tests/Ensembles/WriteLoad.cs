@@ -43,13 +43,13 @@ internal sealed class WriteLoad
         return new WriteLoad(client, root);
     }
 
-    /// <summary>Waits until so many more writes have been answered than now.</summary>
-    public Task WaitForMoreAsync(int count)
+    /// <summary>Waits until so many more writes have been answered than now. Throws what has ended a writer.</summary>
+    public async Task WaitForMoreAsync(int count)
     {
         var reached = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_lock)
             _waiting.Add((_answered + count, reached));
-        return reached.Task.WaitAsync(Patience, TimeProvider.System);
+        await await Task.WhenAny([reached.Task, .. _running]).WaitAsync(Patience, TimeProvider.System);
     }
 
     /// <summary>Ends it, and waits until every writer has had its last answer.</summary>

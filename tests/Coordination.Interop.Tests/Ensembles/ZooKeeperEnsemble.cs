@@ -9,6 +9,10 @@ internal sealed class ZooKeeperEnsemble : IAsyncDisposable
     private const int Size = 3;
     private const int Attempts = 3;
 
+    // In ZooKeeper 3.8.0 a follower may confirm an old write before it confirms its new leader. That leader then waits
+    // for the whole initLimit, and logs "NEWLEADER ACK is from a different epoch". Sessions must outlast that wait.
+    private const int InitLimitMs = 10_000;
+
     private ZooKeeperEnsemble(ZooKeeperServer[] members, QuorumLinks links) => (Members, Links) = (members, links);
 
     public IReadOnlyList<ZooKeeperServer> Members { get; }
@@ -75,7 +79,7 @@ internal sealed class ZooKeeperEnsemble : IAsyncDisposable
             .. Enumerable.Range(0, Size).Select(i =>
                 ($"{IPAddress.Loopback}:{ports[Size + i]}", ports[(2 * Size) + i])),
         ]);
-        string[] patience = ["initLimit=50", $"syncLimit={options.SyncLimit}"];
+        string[] patience = [$"initLimit={InitLimitMs / options.TickTimeMs}", $"syncLimit={options.SyncLimit}"];
         return new ZooKeeperEnsemble(
             [
                 .. Enumerable.Range(0, Size).Select(i =>

@@ -121,6 +121,15 @@ internal sealed class ServingState
     public long ServesUntil;
 
     /// <summary>
+    /// The timestamp until which requests are taken. The others may have elected a leader while this replica stood
+    /// still, so later requests wait until it knows. Written from any thread.
+    /// </summary>
+    public long TakesRequestsUntil = long.MaxValue;
+
+    /// <summary>Whether requests wait because of <see cref="TakesRequestsUntil"/>.</summary>
+    public bool HoldsRequests { get; set; }
+
+    /// <summary>
     /// Whether no client is served, and no session expires, until the replica has caught up. May be read outside of the
     /// gate.
     /// </summary>
@@ -227,13 +236,27 @@ internal sealed class ServingState
         !IsOneOfSeveral || Options.TimeProvider.GetTimestamp() <= Volatile.Read(ref ServesUntil)
         || PlantedBugs.IsOn(PlantedBugs.ServesUnproven);
 
-    /// <summary>Whether clients may be answered. Costs nothing if there is one replica.</summary>
-    public bool MayServe => !IsOneOfSeveral || IsSuspended || IsProven;
+    /// <summary>Whether a request may be answered at once. Costs nothing if there is one replica.</summary>
+    public bool MayAnswer => !IsOneOfSeveral || IsSuspended
+        || Options.TimeProvider.GetTimestamp()
+            <= Math.Min(Volatile.Read(ref ServesUntil), Volatile.Read(ref TakesRequestsUntil));
 
     /// <summary>
-    /// Whether clients may be answered. If not, all are disconnected: call <see cref="Wake"/> when the gate is left.
+    /// Whether clients may stay connected. If not, all are disconnected: call <see cref="Wake"/> when the gate is left.
     /// </summary>
-    public bool MayServeOrLetGo() => MayServe || LetGo();
+    public bool MayServeOrLetGo()
+    {
+        if (MayAnswer)
+            return true;
+        if (!IsProven)
+        {
+            Suspend();
+            return false;
+        }
+
+        HoldsRequests |= Options.TimeProvider.GetTimestamp() > Volatile.Read(ref TakesRequestsUntil);
+        return true;
+    }
 
     /// <summary>Disconnects all clients.</summary>
     public void Suspend()
@@ -241,13 +264,8 @@ internal sealed class ServingState
         if (!IsSuspended)
             Sessions.Interrupt();
         IsSuspended = true;
+        HoldsRequests = false;
         Connections.CloseAll(CloseReason.Disconnected);
-    }
-
-    private bool LetGo()
-    {
-        Suspend();
-        return false;
     }
 
     /// <summary>Whether a connection has room for these events, in addition to those that wait already.</summary>

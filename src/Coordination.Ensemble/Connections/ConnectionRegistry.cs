@@ -50,6 +50,13 @@ internal sealed class ConnectionRegistry(EnsembleLimits limits, Refusals refusal
             _empty?.TrySetResult(true);
     }
 
+    /// <summary>Takes the requests that the replica has held.</summary>
+    public void ReleaseRequests()
+    {
+        foreach (EnsembleConnection connection in _connections)
+            connection.Requests.OnReleased();
+    }
+
     /// <summary>Closes all connections.</summary>
     /// <returns>
     /// Whether there are any. Then <paramref name="empty"/> completes when each has been told its end.

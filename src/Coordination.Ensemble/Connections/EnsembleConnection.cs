@@ -311,7 +311,7 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
     /// replica may not serve, the request goes on to Send, which disconnects the clients.
     /// </summary>
     public bool AnswersAtOnce() =>
-        Phase == ConnectionPhase.Open && Requests.IsEmpty && IsIdentified && State.MayServe
+        Phase == ConnectionPhase.Open && Requests.IsEmpty && IsIdentified && State.MayAnswer
         && (!Outbox.IsScheduled || PlantedBugs.IsOn(PlantedBugs.OvertakesEvents));
 
     private void Open(in ConnectRequest request, SessionPassword fresh)

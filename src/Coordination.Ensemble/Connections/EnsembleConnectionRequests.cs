@@ -18,7 +18,8 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     // once. Null until it is needed, as the next field.
     private Queue<PendingRequest>? _pending;
 
-    // Requests that came before the session stood, behind a barrier, or past the limit of unanswered requests.
+    // Requests that came before the session stood, behind a barrier, past the limit of unanswered requests, or while
+    // the replica holds requests.
     private Queue<WaitingRequest>? _parked;
 
     private int _unanswered;
@@ -39,7 +40,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     /// <summary>Whether the next request would be taken at once, and not be parked.</summary>
     public bool TakesNext => _parked is not { Count: > 0 } && CanTake;
 
-    private bool CanTake => connection.Phase == ConnectionPhase.Open && !_isBarred
+    private bool CanTake => connection.Phase == ConnectionPhase.Open && !_isBarred && !State.HoldsRequests
         && _unanswered < State.Options.Limits.Outstanding && _pendingBytes < connection.MostWaitingBytes
         && HasRoomForAnswers;
 
@@ -187,6 +188,15 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         _isBarred = false;
         RenewSession();
         Answer(xid, answer);
+        ReleaseParked();
+    }
+
+    /// <summary>The replica holds requests no more.</summary>
+    public void OnReleased()
+    {
+        if (_parked is not { Count: > 0 })
+            return;
+        RenewSession();
         ReleaseParked();
     }
 

@@ -51,6 +51,9 @@ internal sealed class Exchanges(
 
     private readonly List<(AttachSessionRequest Attach, Zxid Zxid)> _moved = [];
     private readonly SilentLinks _links = new();
+
+    // Eight ticks. A follower campaigns at its tenth tick after a heartbeat, and the last heartbeat may not have left.
+    private readonly PauseGuard _pauses = new(ensemble, (long)(0.4 * patience.TotalSeconds * time.TimestampFrequency));
     private int _ticks;
     private long _seen;
     private long _leastApplied;
@@ -67,6 +70,7 @@ internal sealed class Exchanges(
     public void Ask(RaftCore core, IPeers peers)
     {
         long now = Now; // Read once, so that the newest entry of the history always stays.
+        _pauses.OnTick(now);
         _history.Enqueue((now, _seen));
         while (now - _history.Peek().At > LongestLag * _patience)
             _leastApplied = Math.Max(_leastApplied, _history.Dequeue().Seen);
@@ -179,7 +183,11 @@ internal sealed class Exchanges(
     private void Prove(RaftCore core, long commit)
     {
         if (ProvenAt(core) is > 0 and var proven)
+        {
             _awaited.Enqueue((proven, commit));
+            _pauses.OnProven(proven, commit);
+        }
+
         if (_awaited.Count > MostAwaited)
             _awaited.Dequeue();
         Settle();
@@ -187,7 +195,9 @@ internal sealed class Exchanges(
 
     private void Settle()
     {
-        if (Applied() < _leastApplied)
+        long applied = Applied();
+        _pauses.Renew(applied);
+        if (applied < _leastApplied)
             return;
         while (_awaited.TryPeek(out (long ProvenAt, long Commit) next) && next.Commit <= _seen)
             ServeUntil(_awaited.Dequeue().ProvenAt + _patience);

@@ -68,6 +68,7 @@ internal sealed class Standing(
 
     public void OnTick()
     {
+        ensemble.ReleaseHeld();
         if (HasCaughtUp)
         {
             _ticksWithout = 0;

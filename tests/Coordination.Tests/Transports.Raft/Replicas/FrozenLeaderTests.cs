@@ -1,49 +1,92 @@
+using Coordination.Requests;
 using Coordination.Testing;
-using Coordination.Transports.Raft;
-using Coordination.Transports.Raft.Replicas;
-using Coordination.Work;
+using Coordination.Testing.Contracts;
+using Coordination.Transports.Raft.Peers;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
+/// <summary>A leader stands still. Its clients call it directly, as a thread would that wakes before its core.</summary>
 public sealed class FrozenLeaderTests
 {
-    private static readonly RaftPeer[] Members = [new(1, "a:1"), new(2, "b:1"), new(3, "c:1")];
+    private static readonly int Seeds = TestScale.Factor > 1 ? 20 : 5;
 
     [Fact]
-    public Task A_leader_that_was_frozen_ends_no_session_that_another_replica_looks_after() =>
-        Simulation.SweepAsync(TestScale.Factor > 1 ? 20 : 5, FreezeAsync);
-
-    private static async Task FreezeAsync(Simulation simulation)
+    public Task It_ends_no_session_that_another_replica_looks_after() => Simulation.SweepAsync(Seeds, async simulation =>
     {
-        var network = new SimulatedNetwork(simulation);
-        SimulatedProcess[] machines = [.. Members.Select(member => simulation.AddProcess($"replica {member.Id}"))];
-        RunningReplica[] replicas = [.. Members.Select((member, i) =>
-            new ReplicaUnderTest(simulation, member.Id, machines[i].TimeProvider)
-                .Start(network.Connect(member.Id, machines[i].TimeProvider), Members))];
-        await PassAsync(5_000);
-        int leader = Array.FindIndex(replicas, replica => replica.Ensemble.Mode == "leader");
-        int other = (leader + 1) % Members.Length;
-        var options = new CoordinationClientOptions
-        {
-            SessionTimeout = TimeSpan.FromSeconds(4),
-            TimeProvider = simulation.TimeProvider,
-            Random = simulation.Random.Fork("client"),
-        };
-        await using CoordinationClient client =
-            await CoordinationClient.ConnectAsync(new TransportOfPlace(() => replicas[other]), options);
+        var world = new MemberWorld(simulation) { SessionTimeout = TimeSpan.FromSeconds(4) };
+        await world.StartThreeProcessesAsync();
+        (byte leader, byte other) = (world.Leader, NextTo(world.Leader));
+        await using CoordinationClient client = await world.ConnectAsync("a", other);
         await client.CreateAsync("/mine", mode: CreateMode.Ephemeral);
 
-        simulation.Pause(machines[leader], TimeSpan.FromSeconds(10));
-        network.Cut(Members[other].Id, Members[leader].Id);
-        await PassAsync(10_500);
-        network.Heal();
-        await PassAsync(5_000);
+        world.ProcessOf(leader).Pause(TimeSpan.FromSeconds(10));
+        world.Network.Cut(other, leader);
+        await world.PassAsync(10_500);
+        world.Network.Heal();
+        await world.PassAsync(5_000);
 
         Assert.NotNull(await client.ExistsAsync("/mine"));
-        foreach (RunningReplica replica in replicas)
-            await replica.DisposeAsync();
+        await world.StopAllAsync();
+    });
 
-        Task PassAsync(int milliseconds) =>
-            simulation.TimeProvider.DelayAsync(TimeSpan.FromMilliseconds(milliseconds)).AsTask();
+    [Fact]
+    public Task It_answers_no_read_from_its_old_term() => Simulation.SweepAsync(Seeds, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeProcessesAsync();
+        await using CoordinationClient reader = await world.ConnectAsync("reader", world.Leader);
+        await using CoordinationClient writer = await world.ConnectAsync("writer", NextTo(world.Leader));
+
+        world.ProcessOf(world.Leader).Pause(TimeSpan.FromMilliseconds(900));
+        await writer.CreateAsync("/new");
+
+        Assert.NotNull(await reader.ExistsAsync("/new"));
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_read_waits_out_a_short_pause_on_its_connection() => Simulation.SweepAsync(Seeds, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeProcessesAsync();
+        byte leader = world.Leader;
+        await using BareConnection connection = await ConnectBareAsync(simulation, world, leader);
+
+        world.ProcessOf(leader).Pause(TimeSpan.FromMilliseconds(450));
+        await world.PassAsync(440);
+        TimeSpan asked = simulation.Elapsed;
+        ErrorCode code = (await connection.SendAsync(new ExistsRequest("/"))).Code;
+
+        Assert.Equal(ErrorCode.Ok, code);
+        Assert.InRange((simulation.Elapsed - asked).TotalMilliseconds, 10, 400);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_held_read_ends_with_the_proof() => Simulation.SweepAsync(Seeds, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeProcessesAsync();
+        byte follower = NextTo(world.Leader);
+        await using BareConnection connection = await ConnectBareAsync(simulation, world, follower);
+        world.Network.Loses = (_, message) => message is PeerMessage.Pong;
+
+        world.ProcessOf(follower).Pause(TimeSpan.FromMilliseconds(450));
+        await world.PassAsync(440);
+        TimeSpan asked = simulation.Elapsed;
+        ErrorCode code = (await connection.SendAsync(new ExistsRequest("/"))).Code;
+
+        Assert.Equal(ErrorCode.ConnectionLoss, code);
+        Assert.InRange((simulation.Elapsed - asked).TotalMilliseconds, 10, 700);
+        await world.StopAllAsync();
+    });
+
+    private static byte NextTo(byte member) => (byte)((member % 3) + 1);
+
+    private static async Task<BareConnection> ConnectBareAsync(Simulation simulation, MemberWorld world, byte member)
+    {
+        var connection = new BareConnection(simulation.TimeProvider);
+        await connection.ConnectAsync(world.TransportOf(member), default, world.SessionTimeout, Zxid.None);
+        return connection;
     }
 }

@@ -15,6 +15,7 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 internal sealed class MemberWorld(Simulation simulation)
 {
     private readonly Dictionary<byte, ReplicaUnderTest> _machines = [];
+    private readonly Dictionary<byte, SimulatedProcess> _processes = [];
     private RunningReplica? _latest;
     private int _lives;
 
@@ -34,6 +35,9 @@ internal sealed class MemberWorld(Simulation simulation)
 
     /// <inheritdoc cref="RaftReplicaOptions.BacklogBytes" />
     public long BacklogBytes { get; init; } = Backlog.DefaultBytes;
+
+    /// <summary>Returns the clock of a member; null for the test's.</summary>
+    public Func<byte, TimeProvider>? ClockOf { get; set; }
 
     /// <summary>The session time-out of clients.</summary>
     public TimeSpan SessionTimeout { get; init; } = new CoordinationClientOptions().SessionTimeout;
@@ -80,7 +84,7 @@ internal sealed class MemberWorld(Simulation simulation)
     {
         if (!_machines.TryGetValue(id, out ReplicaUnderTest? machine))
         {
-            machine = new ReplicaUnderTest(simulation, id, life: ++_lives)
+            machine = new ReplicaUnderTest(simulation, id, ClockOf?.Invoke(id), ++_lives)
             {
                 AllowsReconfiguration = AllowsReconfiguration,
                 Tick = Tick,
@@ -102,9 +106,20 @@ internal sealed class MemberWorld(Simulation simulation)
             options.Applied = (_, _) => Applying?.Invoke(id);
             options.ReadOnlyWithoutQuorum = AllowsReadOnly;
         };
-        IPeers network = Registry is null ? Network.Connect(id) : new AddressedPeers(Network.Connect(id));
-        return Replicas[id] = _latest = machine.Start(network, peers);
+        IPeers network = Network.Connect(id, ClockOf?.Invoke(id) as SimulatedTimeProvider);
+        return Replicas[id] = _latest = machine.Start(Registry is null ? network : new AddressedPeers(network), peers);
     }
+
+    /// <summary>As <see cref="StartThreeAsync"/>, but each replica runs in a process with its own clock.</summary>
+    public Task StartThreeProcessesAsync()
+    {
+        ClockOf = id => ProcessOf(id).TimeProvider;
+        return StartThreeAsync();
+    }
+
+    /// <summary>The process of a member: see <see cref="StartThreeProcessesAsync"/>.</summary>
+    public SimulatedProcess ProcessOf(byte id) =>
+        _processes.GetValueOrDefault(id) ?? (_processes[id] = simulation.AddProcess($"replica {id}"));
 
     /// <summary>Starts three replicas, and waits until all serve.</summary>
     public async Task StartThreeAsync()

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Coordination.Internal;
+using Coordination.Work;
 
 namespace Coordination.Watches;
 
@@ -24,6 +25,8 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
     // The events of the change at the watermark. Null unless that change happened while other watches were armed again.
     private EventsOfChange? _live;
 
+    private List<Completion<bool>>? _gapWaiters;
+
     public ZPath Path { get; } = path;
 
     public bool IsRecursive { get; } = isRecursive;
@@ -45,8 +48,8 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
     public Zxid ReplayedTo { get; private set; }
 
     /// <summary>
-    /// Whether the server has refused to arm it again, and has not armed it since. Answers then show changes whose
-    /// events have not come, so a listing that is read meanwhile cannot be told.
+    /// Whether the server has refused to arm it again, and has not armed it since. No events come during this gap, but
+    /// reads still show new changes. So streams must not get a listing that was read during a gap.
     /// </summary>
     public bool IsInGap { get; private set; }
 
@@ -129,12 +132,17 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
 
     public void BeginGap() => IsInGap = true;
 
-    /// <summary>The server has armed it again.</summary>
+    /// <summary>Completes a task when the present gap ends.</summary>
+    public void AwaitEndOfGap(Completion<bool> ended) => (_gapWaiters ??= []).Add(ended);
+
+    /// <summary>The server has armed it again, or its last stream has left.</summary>
     public void EndGap()
     {
         if (IsInGap)
             Gaps++;
         IsInGap = false;
+        _gapWaiters?.ForEach(static ended => ended.TrySetResult(true));
+        _gapWaiters = null;
     }
 
     public void Owe(Zxid? since)

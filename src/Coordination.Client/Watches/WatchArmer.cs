@@ -91,6 +91,7 @@ internal sealed partial class WatchArmer(
     /// <summary>The last stream of a watch has left.</summary>
     public void Release(SharedWatch watch)
     {
+        watch.EndGap();
         if (watch.Arming != WatchArming.Unarmed || watch.IsAsked)
             RemoveAtServer(watch.Path, watch.IsRecursive ? WatcherType.PersistentRecursive : WatcherType.Persistent);
     }

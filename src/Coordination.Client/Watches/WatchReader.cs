@@ -15,8 +15,6 @@ internal sealed class WatchReader : IThreadPoolWorkItem
     /// <summary>A larger subtree is not compared znode by znode. Its streams only learn that it has changed.</summary>
     private const int MostCompared = 4_096;
 
-    private static readonly TimeSpan GapPause = TimeSpan.FromMilliseconds(100);
-
     private readonly ClientCore _core;
     private readonly Func<ValueTask<bool>> _tryRead;
     private readonly Action<WatchHub, Exception> _fail;
@@ -68,16 +66,17 @@ internal sealed class WatchReader : IThreadPoolWorkItem
     {
         while (true)
         {
-            int? gaps = null;
+            (int gaps, Completion<bool>? ended) = (0, null);
             core.WithWatches(watchOf, (_, find) =>
             {
                 SharedWatch? watch = find();
-                if (watch is not { IsInGap: true, Streams.Count: > 0 })
-                    gaps = watch?.Gaps ?? 0;
+                gaps = watch?.Gaps ?? 0;
+                if (watch is { IsInGap: true, Streams.Count: > 0 })
+                    watch.AwaitEndOfGap(ended = new Completion<bool>(core.Scheduler));
             });
-            if (gaps is { } passed)
-                return passed;
-            await core.Clock.DelayAsync(GapPause).ConfigureAwait(false);
+            if (ended is null)
+                return gaps;
+            await ended.Task.ConfigureAwait(false);
         }
     }
 

@@ -85,12 +85,8 @@ public sealed class DistributedBarrier
         {
             try
             {
-                if (await attempt(cancellationToken).ConfigureAwait(false))
+                if (await RepeatedCall.WhileRefusedAsync(_client, attempt, cancellationToken).ConfigureAwait(false))
                     return;
-            }
-            catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
-            {
-                await PassingRefusal.PassAsync(_client, cancellationToken).ConfigureAwait(false);
             }
             catch (Exception unknown) when (unknown is OutcomeUnknownException or SessionExpiredException)
             {

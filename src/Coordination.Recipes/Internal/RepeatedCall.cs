@@ -3,8 +3,8 @@ using Coordination.Recipes.WaitingLine;
 namespace Coordination.Recipes.Internal;
 
 /// <summary>
-/// Makes a call again until the ensemble has answered it, across lost connections and lost sessions. It serves calls
-/// that may be made twice: reads, and writes that say the same each time.
+/// Makes a call again until the ensemble has answered it. A call that is repeated across lost connections and lost
+/// sessions may happen twice. So it must be a read, or a write that says the same each time.
 /// </summary>
 internal static class RepeatedCall
 {
@@ -12,6 +12,26 @@ internal static class RepeatedCall
     public static ValueTask<T> AcrossSessionsAsync<T>(
         ICoordinationClient client, Func<CancellationToken, ValueTask<T>> call, CancellationToken cancellationToken) =>
         UntilAnsweredAsync(client, call, static _ => false, cancellationToken);
+
+    /// <summary>
+    /// Repeats a call while the server refuses it for the moment. A refused call did not happen, so this serves every
+    /// call. The caller gets all other exceptions, also that of an unknown outcome.
+    /// </summary>
+    public static async ValueTask<T> WhileRefusedAsync<T>(
+        ICoordinationClient client, Func<CancellationToken, ValueTask<T>> call, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                return await call(cancellationToken).ConfigureAwait(false);
+            }
+            catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
+            {
+                await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
+            }
+        }
+    }
 
     /// <summary>Repeats a call until there is an answer; returns that.</summary>
     /// <param name="client">The client that makes the call.</param>

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.ExceptionServices;
 using Coordination.Recipes.Counters;
 using Coordination.Recipes.Diagnostics;
+using Coordination.Recipes.Internal;
 using Coordination.Recipes.WaitingLine;
 using Microsoft.Extensions.Logging;
 
@@ -87,7 +88,8 @@ public sealed class DistributedQueue
         CancellationToken cancellationToken = default)
     {
         PutBatch batch = ToBatch(items, options);
-        if (await TryPutPatientlyAsync(batch, cancellationToken).ConfigureAwait(false))
+        if (await RepeatedCall.WhileRefusedAsync(_client, token => TryPutAsync(batch, token), cancellationToken)
+            .ConfigureAwait(false))
             return;
         batch.IsInLine = true;
         var rule = new RoomRule(_line, _putters, batch, () => TryPutAsync(batch, cancellationToken));
@@ -243,22 +245,6 @@ public sealed class DistributedQueue
         options ??= new PutOptions();
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Delay, TimeSpan.Zero, nameof(options));
         return new PutBatch(_client, Path, _options.Capacity, items, options);
-    }
-
-    // A call that waits for room also waits for a server that is too busy.
-    private async ValueTask<bool> TryPutPatientlyAsync(PutBatch batch, CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            try
-            {
-                return await TryPutAsync(batch, cancellationToken).ConfigureAwait(false);
-            }
-            catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
-            {
-                await PassingRefusal.PassAsync(_client, cancellationToken).ConfigureAwait(false);
-            }
-        }
     }
 
     private async ValueTask<bool> TryPutAsync(PutBatch batch, CancellationToken cancellationToken)

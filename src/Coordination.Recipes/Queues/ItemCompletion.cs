@@ -99,12 +99,9 @@ internal sealed class ItemCompletion(
         {
             try
             {
-                return await counter.ChangeAsync(CounterChange.None, this, mark, cancellationToken)
+                return await RepeatedCall.WhileRefusedAsync(
+                    client, token => counter.ChangeAsync(CounterChange.None, this, mark, token), cancellationToken)
                     .ConfigureAwait(false) is not null;
-            }
-            catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
-            {
-                await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
             }
             catch (OutcomeUnknownException unknown)
             {

@@ -35,10 +35,10 @@ internal sealed class LinearizationSearch<TState>
     {
         _model = model;
         _deepestState = model.Initial;
-        _isPossible = model.Possibilities(operations);
+        (_isPossible, Func<HistoryOperation, object?> likenessOf) = model.Hints(operations);
         _answered = [.. operations.Where(o => o.Status == OperationStatus.Answered).OrderBy(o => o.InvokedIndex)];
         _open = [.. operations.Where(o => o.Status == OperationStatus.Open).OrderBy(o => o.InvokedIndex)];
-        _olderAlike = FindOlderAlike(_open, model.Likenesses(operations));
+        _olderAlike = FindOlderAlike(_open, likenessOf);
         _placedAnswered = new PlacedSet(_answered.Length);
         _placedOpen = new PlacedSet(_open.Length);
     }

@@ -40,14 +40,14 @@ internal sealed class RegisterModel : SequentialModel<ZnodeState>
     }
 
     protected internal override Func<ZnodeState, ZnodeState, bool> Possibilities(
+        IReadOnlyList<HistoryOperation> operations) => Hints(operations).IsPossible;
+
+    internal override (Func<ZnodeState, ZnodeState, bool> IsPossible, Func<HistoryOperation, object?> LikenessOf) Hints(
         IReadOnlyList<HistoryOperation> operations)
     {
         var seen = new SeenVersions(operations);
-        return (_, after) => seen.AllowsOpen(after);
+        return ((_, after) => seen.AllowsOpen(after), seen.LikenessOf);
     }
-
-    internal override Func<HistoryOperation, object?> Likenesses(IReadOnlyList<HistoryOperation> operations) =>
-        new SeenVersions(operations).LikenessOf;
 
     private static bool IsAbout(HistoryOperation operation, params ReadOnlySpan<ErrorCode> codes) =>
         operation.Code == ErrorCode.Ok || codes.Contains(operation.Code);

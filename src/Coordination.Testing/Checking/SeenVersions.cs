@@ -21,9 +21,11 @@ internal sealed class SeenVersions
     public SeenVersions(IReadOnlyList<HistoryOperation> operations)
     {
         var writers = operations.Select(DataOf).OfType<ZnodeState>().CountBy(static data => data).ToDictionary();
+        var creations = operations.Where(static operation => operation.Input is CreateRequest)
+            .Select(static create => create.Transaction).OfType<object>().CountBy(static all => all).ToDictionary();
         foreach (HistoryOperation operation in operations)
         {
-            if (IsInDoubleCreation(operation))
+            if (operation.Transaction is { } transaction && creations.GetValueOrDefault(transaction) > 1)
                 _shared.Add(ZxidOf(operation));
             if (operation.Output is SetDataResponse set)
                 _written.Add((set.Stat.Czxid, set.Stat.Version));
@@ -62,9 +64,6 @@ internal sealed class SeenVersions
     };
 
     private bool IsOneZnode(Zxid czxid) => czxid != Zxid.None && !_shared.Contains(czxid);
-
-    private static bool IsInDoubleCreation(HistoryOperation operation) =>
-        operation.Transaction?.Count(other => other.Input is CreateRequest && other.Key == operation.Key) > 1;
 
     private static Zxid ZxidOf(HistoryOperation write) => write.Output switch
     {

@@ -31,9 +31,9 @@ public abstract class SequentialModel<TState> : SequentialModel
         new LinearizationSearch<TState>(this, operations).FindFault();
 
     /// <summary>
-    /// Returns a key for each open operation; null for none. If two have equal keys, no answer shows which of them has
-    /// happened.
+    /// Returns the <see cref="Possibilities"/>, and a key for each open operation; null for none. If two have equal
+    /// keys, no answer shows which of them has happened.
     /// </summary>
-    internal virtual Func<HistoryOperation, object?> Likenesses(IReadOnlyList<HistoryOperation> operations) =>
-        static _ => null;
+    internal virtual (Func<TState, TState, bool> IsPossible, Func<HistoryOperation, object?> LikenessOf) Hints(
+        IReadOnlyList<HistoryOperation> operations) => (Possibilities(operations), static _ => null);
 }

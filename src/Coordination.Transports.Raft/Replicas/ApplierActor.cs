@@ -46,7 +46,7 @@ internal sealed class ApplierActor(
     /// <summary>See <see cref="RaftReplicaOptions.Applied"/>.</summary>
     public Action<ClusterOrigin, Command>? Told { get; init; }
 
-    /// <summary>Called once for each term whose leader has a clock far behind the latest time in the tree.</summary>
+    /// <summary>Warns that the clock of a leader is far behind the time of the tree. Called once per term.</summary>
     public Action<long, TimeSpan>? Behind { get; init; }
 
     /// <summary>The beginning of the cluster, from which the zxids of entries follow.</summary>

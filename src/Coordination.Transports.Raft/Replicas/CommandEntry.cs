@@ -21,8 +21,8 @@ internal static class CommandEntry
     }
 
     /// <summary>
-    /// Gives forwarded commands the time of the leader, whose clock also decides when a time to live is over. The
-    /// payloads are changed in place: they were received, and nobody else has them yet.
+    /// Sets the time of forwarded commands to the leader's time. The same clock decides when a time to live is over.
+    /// This changes the payloads in place. That is safe, because only the receiver has them so far.
     /// </summary>
     public static void SetTime(ReadOnlySpan<Proposal> commands, long timeMs)
     {

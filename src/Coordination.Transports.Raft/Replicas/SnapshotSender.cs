@@ -162,6 +162,10 @@ internal sealed partial class SnapshotSender(
             GiveUp(peer, sending, "the file cannot be read");
             return;
         }
+        catch (OperationCanceledException)
+        {
+            return; // The replica stops.
+        }
 
         if (offset == PeerMessage.SnapshotWanted.Refused)
         {
@@ -185,7 +189,7 @@ internal sealed partial class SnapshotSender(
         if (fault is null && _loaded != sending.Position)
         {
             ActorThread.HandOn();
-            RestoredTree.TryLoad(sending.File, sending.Position, files.Cluster, out fault);
+            RestoredTree.TryLoad(sending.File, sending.Position, files.Cluster, out fault, isOver: () => IsOver);
             _loaded = fault is null ? sending.Position : default;
         }
 

@@ -21,8 +21,8 @@ internal sealed class EventWriter(Stream output, string id)
     {
         lock (_sync)
         {
-            TellLoss();
-            Put(line with { Id = id, T = Now });
+            double now = TellLoss();
+            Put(line with { Id = id, T = now });
         }
     }
 
@@ -30,8 +30,8 @@ internal sealed class EventWriter(Stream output, string id)
     {
         lock (_sync)
         {
-            TellLoss();
-            Put(new ObservedEvent(id, Now, leader), EventContext.Default.ObservedEvent);
+            double now = TellLoss();
+            Put(new ObservedEvent(id, now, leader), EventContext.Default.ObservedEvent);
         }
     }
 
@@ -67,9 +67,9 @@ internal sealed class EventWriter(Stream output, string id)
     {
         lock (_sync)
         {
-            TellLoss();
+            double now = TellLoss();
             if (!held.IsLost)
-                Put(line with { Id = id, T = Now });
+                Put(line with { Id = id, T = now });
             return !held.IsLost;
         }
     }
@@ -127,14 +127,17 @@ internal sealed class EventWriter(Stream output, string id)
             TellLoss();
     }
 
-    private void TellLoss()
+    // Returns the time for the next line. It is taken before the check: the process may be paused in between.
+    private double TellLoss()
     {
+        double now = Now;
         if (_held is not { } held || held.Lease.IsHeld)
-            return;
+            return now;
         held.IsLost = true;
         _held = null;
         if (held.Detail >= Detail.Token)
             Put(held.Tell("lost") with { Id = id, T = Now });
+        return Now;
     }
 
     // The time is taken first, so that a delay in between can only make the result too early.

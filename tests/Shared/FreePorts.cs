@@ -10,8 +10,11 @@ namespace Coordination;
 /// </summary>
 internal static class FreePorts
 {
-    private const int Lowest = 12_000;
-    private const int Highest = 32_000;
+    private const int Count = 10_000;
+
+    // The suite with counterparts runs beside the others, and its servers leave their ports unused for a while.
+    private static readonly int Lowest =
+        typeof(FreePorts).Assembly.GetName().Name == "Coordination.Interop.Tests" ? 12_000 : 12_000 + Count;
 
     // No port is drawn twice: the server of another test may not listen yet.
     private static readonly ConcurrentDictionary<int, bool> Drawn = new();
@@ -28,7 +31,7 @@ internal static class FreePorts
     {
         int port;
         do
-            port = Random.Shared.Next(Lowest, Highest);
+            port = Random.Shared.Next(Lowest, Lowest + Count);
         while (!IsFree(port) || !Drawn.TryAdd(port, true));
         return port;
     }
@@ -37,8 +40,9 @@ internal static class FreePorts
     {
         try
         {
-            using var listener = new TcpListener(IPAddress.Loopback, port);
-            listener.Start();
+            // It does not listen: a process that is being started has a copy of each socket for a moment.
+            using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+            socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
             return true;
         }
         catch (SocketException)

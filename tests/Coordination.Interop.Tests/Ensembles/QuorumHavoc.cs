@@ -49,7 +49,7 @@ internal sealed class QuorumHavoc(ZooKeeperEnsemble ensemble, int seed)
         for (int i = 0; i < ensemble.Members.Count; i++)
         {
             ZooKeeperServer member = ensemble.Members[(any + i) % ensemble.Members.Count];
-            if ((await member.AskAsync("srvr")).Contains("Mode: follower", StringComparison.Ordinal))
+            if (await member.FollowsAsync())
                 return (any + i) % ensemble.Members.Count;
         }
 

@@ -57,7 +57,7 @@ internal sealed class ZooKeeperEnsemble : IAsyncDisposable
     {
         for (int i = 0; i < Members.Count; i++)
         {
-            if ((await Members[i].AskAsync("srvr")).Contains("Mode: follower", StringComparison.Ordinal))
+            if (await Members[i].FollowsAsync())
                 return i;
         }
 

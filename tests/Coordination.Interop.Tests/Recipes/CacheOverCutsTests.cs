@@ -28,7 +28,8 @@ public sealed class CacheOverCutsTests(RealZooKeeper real) : IClassFixture<RealZ
 
     private static async Task FollowAsync(string server)
     {
-        await using CoordinationClient writer = await ConnectAsync(server);
+        await using CoordinationClient writer = await CoordinationClient.ConnectAsync(
+            new TcpTransport(ConnectionString.Parse(server)), RealZooKeeper.Patient);
         await writer.EnsurePathAsync(Root);
         CutCache[] caches =
             await Task.WhenAll(Enumerable.Range(0, CacheCount).Select(_ => CutCache.StartAsync(server)));

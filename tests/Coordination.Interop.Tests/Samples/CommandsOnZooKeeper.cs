@@ -1,3 +1,4 @@
+using Coordination.Interop.Tests.Tcp;
 using Coordination.Interop.Tests.ZooKeeper;
 using Coordination.Transports.Tcp.Client;
 
@@ -36,15 +37,15 @@ internal sealed class CommandsOnZooKeeper : IAsyncDisposable
         Counterpart.Require(ZooKeeperInstallation.Missing);
         ZooKeeperServer server = await SharedZooKeeper.Server;
         ZPath chroot = ZPath.Root / $"commands{Interlocked.Increment(ref _count)}";
-        await using CoordinationClient client =
-            await CoordinationClient.ConnectAsync(new TcpTransport(ConnectionString.Parse(server.ConnectString)));
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+            new TcpTransport(ConnectionString.Parse(server.ConnectString)), RealZooKeeper.Patient);
         await client.CreateAsync(chroot);
         return new CommandsOnZooKeeper(server, chroot);
     }
 
     /// <summary>A client that nothing is cut off from.</summary>
     public ValueTask<CoordinationClient> ConnectAsync() =>
-        CoordinationClient.ConnectAsync(new TcpTransport(_direct));
+        CoordinationClient.ConnectAsync(new TcpTransport(_direct), RealZooKeeper.Patient);
 
     public ValueTask DisposeAsync() => Proxy.DisposeAsync();
 }

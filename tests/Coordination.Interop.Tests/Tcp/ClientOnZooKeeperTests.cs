@@ -171,7 +171,8 @@ public sealed class ClientOnZooKeeperTests(RealZooKeeper real) : IClassFixture<R
 
     private static ValueTask<CoordinationClient> ConnectAsync(
         string connectString, CoordinationClientOptions? options = null) =>
-        CoordinationClient.ConnectAsync(new TcpTransport(ConnectionString.Parse(connectString)), options);
+        CoordinationClient.ConnectAsync(
+            new TcpTransport(ConnectionString.Parse(connectString)), options ?? RealZooKeeper.Patient);
 
     private static async Task<WatchEvent> NextAsync(IAsyncEnumerator<WatchEvent> events)
     {

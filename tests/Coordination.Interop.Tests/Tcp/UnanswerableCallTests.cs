@@ -68,6 +68,7 @@ public sealed class UnanswerableCallTests(RealZooKeeper real) : IClassFixture<Re
     {
         var options = new TcpClientOptions();
         configure?.Invoke(options);
-        return CoordinationClient.ConnectAsync(new TcpTransport(ConnectionString.Parse(real.ConnectString), options));
+        return CoordinationClient.ConnectAsync(
+            new TcpTransport(ConnectionString.Parse(real.ConnectString), options), RealZooKeeper.Patient);
     }
 }

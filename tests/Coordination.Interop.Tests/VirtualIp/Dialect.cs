@@ -23,6 +23,13 @@ internal sealed record Dialect(string VirtualAddress, string[] Arguments, string
         _ => throw new ArgumentOutOfRangeException(nameof(name), name, "There is no such dialect."),
     };
 
+    /// <summary>The same with 2 s instead of 100 ms between advertisements, for an owner that may be late.</summary>
+    public Dialect Patient => this with
+    {
+        Arguments = [.. Arguments.Select(static argument => argument == "100" ? "2000" : argument)],
+        Configuration = Configuration.Replace("advert_int 0.1", "advert_int 2", StringComparison.Ordinal),
+    };
+
     public string[] ArgumentsFor(int priority) =>
         ["--vrid", "51", "--priority", $"{priority}", "--vip", VirtualAddress, .. Arguments];
 

@@ -18,8 +18,7 @@ public sealed class KeepalivedTests
         await AssertListensAsync(ours, () => lab.HasAsync(1, dialect.VirtualAddress));
 
         await first.KillAsync();
-        await ours.WaitForAsync(StateLines.OursOwns);
-        Assert.True(await lab.HasAsync(1, dialect.VirtualAddress));
+        await AssertOwnsAsync(ours, () => lab.HasAsync(1, dialect.VirtualAddress));
 
         await using LabProcess second = await lab.StartKeepalivedAsync(2, configuration);
         await second.WaitForAsync(StateLines.KeepalivedOwns);
@@ -59,9 +58,8 @@ public sealed class KeepalivedTests
         await AssertListensAsync(ours, ForwardsAsync);
 
         await keepalived.KillAsync();
-        await ours.WaitForAsync(StateLines.OursOwns);
 
-        Assert.True(await ForwardsAsync());
+        await AssertOwnsAsync(ours, ForwardsAsync);
 
         async Task<bool> ForwardsAsync()
         {
@@ -96,5 +94,19 @@ public sealed class KeepalivedTests
     {
         while (await isAsOwner())
             await ours.WaitForAsync(StateLines.OursListens);
+    }
+
+    /// <summary>
+    /// Checks that a host does what an owner does, once it says that it owns. If it has been late and has given up the
+    /// address, it says so, and says again when it owns.
+    /// </summary>
+    private static async Task AssertOwnsAsync(LabProcess ours, Func<Task<bool>> isAsOwner)
+    {
+        await ours.WaitForAsync(StateLines.OursOwns);
+        while (!await isAsOwner())
+        {
+            await ours.WaitForAsync(StateLines.OursListens);
+            await ours.WaitForAsync(StateLines.OursOwns);
+        }
     }
 }

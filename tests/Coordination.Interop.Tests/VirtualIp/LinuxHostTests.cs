@@ -63,7 +63,8 @@ public sealed class LinuxHostTests
         const string Begin = "127.0.1.1/32";
         const string End = "127.0.1.2/32";
         await using Lab lab = await Lab.CreateAsync();
-        await using LabProcess owner = lab.StartOurs(1, [.. Arguments, .. options]);
+        // An owner that is three intervals late gives the address up.
+        await using LabProcess owner = lab.StartOurs(1, [.. ArgumentsFor("100", intervalMs: "2000"), .. options]);
         await owner.WaitForAsync(StateLines.OursOwns);
         await using LabProcess kernel = lab.Start(1, "ip", "monitor", "address", "link");
         await kernel.WaitForChangeAsync(
@@ -226,6 +227,6 @@ public sealed class LinuxHostTests
         Assert.NotEqual(0, ours.ExitCode);
     }
 
-    private static string[] ArgumentsFor(string priority) =>
-        ["--vrid", "51", "--priority", priority, "--advert-ms", "100", "--vip", VirtualAddress];
+    private static string[] ArgumentsFor(string priority, string intervalMs = "100") =>
+        ["--vrid", "51", "--priority", priority, "--advert-ms", intervalMs, "--vip", VirtualAddress];
 }

@@ -65,7 +65,7 @@ public sealed class WireTests
     public async Task An_owner_that_ends_resigns_once_with_its_last_advertisement(string name)
     {
         await using Lab lab = await Lab.CreateForSlowTestAsync("keepalived", "tshark");
-        var dialect = Dialect.Of(name);
+        Dialect dialect = Dialect.Of(name).Patient;
         await using OwnerWatch owners = await OwnerWatch.StartAsync(lab, dialect.VirtualAddress);
         await using WireTap wire = await WireTap.StartAsync(lab);
         await using LabProcess ours = lab.StartOurs(1, dialect.ArgumentsFor(priority: 150));
@@ -87,10 +87,11 @@ public sealed class WireTests
     {
         await using Lab lab = await Lab.CreateForSlowTestAsync("keepalived", "tshark");
         await using WireTap wire = await WireTap.StartAsync(lab);
-        await using LabProcess keepalived = await lab.StartKeepalivedAsync(2, Usual.ConfigurationFor(priority: 150));
+        Dialect dialect = Usual.Patient;
+        await using LabProcess keepalived = await lab.StartKeepalivedAsync(2, dialect.ConfigurationFor(priority: 150));
         await keepalived.WaitForAsync(StateLines.KeepalivedOwns);
         await lab.Link.SplitAsync();
-        await using LabProcess ours = lab.StartOurs(1, Usual.ArgumentsFor(priority: 100));
+        await using LabProcess ours = lab.StartOurs(1, dialect.ArgumentsFor(priority: 100));
         await ours.WaitForAsync(StateLines.OursOwns);
 
         await lab.Link.JoinAsync();

@@ -124,6 +124,19 @@ internal sealed class ZooKeeperServer : IAsyncDisposable
         return await reader.ReadToEndAsync(cancellationToken);
     }
 
+    /// <summary>Whether it says that it follows a leader. During an election it may reset the connection.</summary>
+    public async Task<bool> FollowsAsync()
+    {
+        try
+        {
+            return (await AskAsync("srvr")).Contains("Mode: follower", StringComparison.Ordinal);
+        }
+        catch (Exception reset) when (reset is SocketException or IOException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Waits until it serves; false where it ends before, or takes too long.</summary>
     public async Task<bool> IsUpAsync()
     {

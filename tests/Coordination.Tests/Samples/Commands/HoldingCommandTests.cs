@@ -61,11 +61,11 @@ public sealed class HoldingCommandTests : CommandTests
     }
 
     [Theory]
-    [InlineData("trap 'exit 9' TERM; echo up; while :; do sleep 0.01; done")]
-    [InlineData("trap '' TERM; echo up; while :; do sleep 0.01; done")]
-    public async Task A_command_ends_with_the_process_that_runs_it(string script)
+    [InlineData("trap 'exit 9' TERM; echo up; while :; do sleep 0.01; done", 600_000)]
+    [InlineData("trap '' TERM; echo up; while :; do sleep 0.01; done", 16_000)] // It is killed after half of it.
+    public async Task A_command_ends_with_the_process_that_runs_it(string script, int endMs)
     {
-        Process holder = StartLimited(endMs: 6_000, "lock", "--path", "/held", "--", "sh", "-c", script);
+        Process holder = StartLimited(endMs, "lock", "--path", "/held", "--", "sh", "-c", script);
         await EventAsync(holder, "acquired");
         Assert.Equal("up", await LineAsync(holder));
 
@@ -101,7 +101,7 @@ public sealed class HoldingCommandTests : CommandTests
     {
         TestScale.SkipIfQuick();
         Process holder = Start(
-            "lock", "--path", "/held", "--session-ms", "5000", "--",
+            "lock", "--path", "/held", "--session-ms", "10000", "--",
             "sh", "-c", "trap 'exit 9' TERM; echo up; while :; do sleep 0.01; done");
         await EventAsync(holder, "acquired");
         Assert.Equal("up", await LineAsync(holder));

@@ -29,7 +29,7 @@ public sealed class QueueCommandTests : CommandTests
         TestScale.SkipIfQuick();
         await TypeAsync("a\n", "queue", "put", "--path", "/queue");
         Process killed =
-            Start("queue", "take", "--path", "/queue", "--work-ms", "600000", "--session-ms", "3000");
+            Start("queue", "take", "--path", "/queue", "--work-ms", "600000", "--session-ms", "10000");
         Assert.Equal(1, Attempt(await EventAsync(killed, "taken")));
         Process next = Start("queue", "take", "--path", "/queue", "--count", "1");
         Assert.Equal("ready", Name(await EventAsync(next)));

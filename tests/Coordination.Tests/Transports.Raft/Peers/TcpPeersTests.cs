@@ -263,6 +263,28 @@ public sealed class TcpPeersTests
         Assert.Contains("replica 1 has a tick of 1000 ms, but replica 2 has 50 ms", said, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_FindAddress_that_hangs_delays_neither_the_known_address_nor_the_end()
+    {
+        var answer = new TaskCompletionSource<string?>();
+        var (log, lost, heard) = (new RecordingLogger(), new RecordingReceiver(), new RecordingReceiver());
+        await using TcpPeers second = Start(2, heard, patienceMs: 500);
+
+        await using (TcpPeers first =
+            Start(1, lost, find: _ => answer.Task.GetAwaiter().GetResult(), log: log, patienceMs: 500))
+        {
+            while (!heard.First.IsCompleted) // A slow machine may exceed the patience in the handshake too.
+            {
+                first.Send(2, new PeerMessage.Ping(1, 0, 1, true));
+                await Task.WhenAny(heard.First, lost.NextLossAsync());
+                _time.Advance(TimeSpan.FromSeconds(1));
+            }
+        }
+
+        answer.SetResult(null);
+        Assert.Contains(log.Lines, line => line.Text.Contains("has not returned", StringComparison.Ordinal));
+    }
+
     /// <summary>Greets a replica until it has heard something, and returns that.</summary>
     private async Task<PeerMessage> GreetAsync(TcpPeers from, RecordingReceiver lost, byte to, RecordingReceiver heard)
     {
@@ -288,7 +310,8 @@ public sealed class TcpPeersTests
         ILogger? log = null,
         Guid cluster = default,
         bool isFixed = false,
-        int tickMs = 50)
+        int tickMs = 50,
+        int patienceMs = 60_000)
     {
         var options = new RaftReplicaOptions
         {
@@ -299,8 +322,9 @@ public sealed class TcpPeersTests
             Tick = TimeSpan.FromMilliseconds(tickMs),
             TimeProvider = _time,
         };
-        // The handshake goes by real time, and these tests do not repeat a message that a slow machine has lost.
-        var peers = new TcpPeers(options, log ?? NullLogger.Instance) { Patience = TimeSpan.FromMinutes(1) };
+        // The handshake goes by real time, and most tests do not repeat a message that a slow machine has lost.
+        var patience = TimeSpan.FromMilliseconds(patienceMs);
+        var peers = new TcpPeers(options, log ?? NullLogger.Instance) { Patience = patience };
         var identity = new ReplicaIdentity(id, IncarnationOf(id), cluster);
         peers.Start(receiver, () => identity);
         return peers;

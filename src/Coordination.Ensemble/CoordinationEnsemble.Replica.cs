@@ -30,6 +30,9 @@ public sealed partial class CoordinationEnsemble
     /// <inheritdoc cref="ServingState.IsProven" />
     internal bool IsProven => _state.IsProven;
 
+    /// <inheritdoc cref="HeldRequests" />
+    internal HeldRequests Held => _state.Held;
+
     /// <summary>Whether the cluster has no other member at present. It must wait for no lock.</summary>
     internal Func<bool> IsOnlyMember { get; set; } = static () => false;
 
@@ -56,18 +59,6 @@ public sealed partial class CoordinationEnsemble
 
     /// <summary>See <see cref="ServingState.ServesUntil"/>.</summary>
     internal void ServeUntil(long timestamp) => Volatile.Write(ref _state.ServesUntil, timestamp);
-
-    /// <summary>See <see cref="ServingState.TakesRequestsUntil"/>.</summary>
-    internal void TakeRequestsUntil(long timestamp) => Volatile.Write(ref _state.TakesRequestsUntil, timestamp);
-
-    /// <summary>Takes the held requests if it may. Disconnects all clients if its proof has ended meanwhile.</summary>
-    internal void ReleaseHeld() => Change(static state =>
-    {
-        if (!state.HoldsRequests || !state.MayServeOrLetGo() || !state.MayAnswer)
-            return;
-        state.HoldsRequests = false;
-        state.Connections.ReleaseRequests();
-    });
 
     /// <summary>See <see cref="ServedSessions.HeardElsewhere"/>.</summary>
     internal void ExpectHeardElsewhere(TimeSpan patience) =>

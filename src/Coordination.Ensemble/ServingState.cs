@@ -57,6 +57,7 @@ internal sealed class ServingState
         Changes = new ChangeLog(tree.LastZxid, options.Limits.LoggedChanges, options.Limits.LoggedBytes);
         CatchUps = new CatchUpThrottle(options.CaughtUpAtOnce);
         Sessions = new ServedSessions(this);
+        Held = new HeldRequests(this);
     }
 
     public Lock Gate { get; } = new();
@@ -93,6 +94,8 @@ internal sealed class ServingState
 
     public ConnectionRegistry Connections { get; }
 
+    public HeldRequests Held { get; }
+
     public Refusals Refusals { get; }
 
     public EnsembleCounters Counters { get; } = new();
@@ -119,15 +122,6 @@ internal sealed class ServingState
     /// a while, and it learns that only later. Written from any thread.
     /// </summary>
     public long ServesUntil;
-
-    /// <summary>
-    /// The timestamp until which requests are taken. The others may have elected a leader while this replica stood
-    /// still, so later requests wait until it knows. Written from any thread.
-    /// </summary>
-    public long TakesRequestsUntil = long.MaxValue;
-
-    /// <summary>Whether requests wait because of <see cref="TakesRequestsUntil"/>.</summary>
-    public bool HoldsRequests { get; set; }
 
     /// <summary>
     /// Whether no client is served, and no session expires, until the replica has caught up. May be read outside of the
@@ -238,8 +232,7 @@ internal sealed class ServingState
 
     /// <summary>Whether a request may be answered at once. Costs nothing if there is one replica.</summary>
     public bool MayAnswer => !IsOneOfSeveral || IsSuspended
-        || Options.TimeProvider.GetTimestamp()
-            <= Math.Min(Volatile.Read(ref ServesUntil), Volatile.Read(ref TakesRequestsUntil));
+        || Options.TimeProvider.GetTimestamp() <= Math.Min(Volatile.Read(ref ServesUntil), Held.BeginAt);
 
     /// <summary>
     /// Whether clients may stay connected. If not, all are disconnected: call <see cref="Wake"/> when the gate is left.
@@ -254,7 +247,7 @@ internal sealed class ServingState
             return false;
         }
 
-        HoldsRequests |= Options.TimeProvider.GetTimestamp() > Volatile.Read(ref TakesRequestsUntil);
+        Held.OnRequest();
         return true;
     }
 
@@ -264,7 +257,7 @@ internal sealed class ServingState
         if (!IsSuspended)
             Sessions.Interrupt();
         IsSuspended = true;
-        HoldsRequests = false;
+        Held.AreHeld = false;
         Connections.CloseAll(CloseReason.Disconnected);
     }
 

@@ -15,6 +15,8 @@ internal sealed class ConnectionRegistry(EnsembleLimits limits, Refusals refusal
 
     public int Count => _connections.Count;
 
+    public EnsembleConnection[] ToArray() => [.. _connections];
+
     /// <summary>Adds a connection; false if a limit is reached.</summary>
     public bool TryAdd(EnsembleConnection connection)
     {
@@ -48,13 +50,6 @@ internal sealed class ConnectionRegistry(EnsembleLimits limits, Refusals refusal
             _byAddress.Remove(address);
         if (_connections.Count == 0)
             _empty?.TrySetResult(true);
-    }
-
-    /// <summary>Takes the requests that the replica has held.</summary>
-    public void ReleaseRequests()
-    {
-        foreach (EnsembleConnection connection in _connections)
-            connection.Requests.OnReleased();
     }
 
     /// <summary>Closes all connections.</summary>

@@ -308,7 +308,7 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
 
     /// <summary>
     /// Whether nothing else has to reach its client before an answer that is made now. It changes nothing: if the
-    /// replica may not serve, the request goes on to Send, which disconnects the clients.
+    /// replica may not answer, the request goes on to Send. That holds it, or disconnects the clients.
     /// </summary>
     public bool AnswersAtOnce() =>
         Phase == ConnectionPhase.Open && Requests.IsEmpty && IsIdentified && State.MayAnswer

@@ -40,7 +40,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     /// <summary>Whether the next request would be taken at once, and not be parked.</summary>
     public bool TakesNext => _parked is not { Count: > 0 } && CanTake;
 
-    private bool CanTake => connection.Phase == ConnectionPhase.Open && !_isBarred && !State.HoldsRequests
+    private bool CanTake => connection.Phase == ConnectionPhase.Open && !_isBarred && !State.Held.AreHeld
         && _unanswered < State.Options.Limits.Outstanding && _pendingBytes < connection.MostWaitingBytes
         && HasRoomForAnswers;
 
@@ -191,7 +191,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         ReleaseParked();
     }
 
-    /// <summary>The replica holds requests no more.</summary>
+    /// <summary>The replica no longer holds requests.</summary>
     public void OnReleased()
     {
         if (_parked is not { Count: > 0 })

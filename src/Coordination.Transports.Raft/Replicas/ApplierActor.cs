@@ -55,6 +55,9 @@ internal sealed class ApplierActor(
     /// <summary>The index of the last applied entry.</summary>
     public long Applied => snapshots.Applied.Index;
 
+    /// <summary>The last applied entry. Another thread may see an index and a term of different moments.</summary>
+    public LogPosition AppliedPosition => snapshots.Applied;
+
     protected override bool MayBlock => Volatile.Read(ref _latestInstall) > Applied;
 
     /// <summary>

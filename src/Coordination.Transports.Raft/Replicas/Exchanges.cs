@@ -43,17 +43,15 @@ internal sealed class Exchanges(
     // The proofs that count as soon as this replica has seen the log up to their commit index, in the order of time.
     private readonly Queue<(long ProvenAt, long Commit)> _awaited = new();
 
-    /// <summary>Returns the index of the last applied entry.</summary>
-    public required Func<long> Applied { get; init; }
+    /// <summary>Returns the position of the last applied entry.</summary>
+    public required Func<LogPosition> Applied { get; init; }
 
     // The last index seen at each tick, back to the longest lag.
     private readonly Queue<(long At, long Seen)> _history = new();
 
     private readonly List<(AttachSessionRequest Attach, Zxid Zxid)> _moved = [];
     private readonly SilentLinks _links = new();
-
-    // Eight ticks. A follower campaigns at its tenth tick after a heartbeat, and the last heartbeat may not have left.
-    private readonly PauseGuard _pauses = new(ensemble, (long)(0.4 * patience.TotalSeconds * time.TimestampFrequency));
+    private readonly SleepGuard _sleeps = new(ensemble.Held, (long)(patience.TotalSeconds * time.TimestampFrequency));
     private int _ticks;
     private long _seen;
     private long _leastApplied;
@@ -70,7 +68,7 @@ internal sealed class Exchanges(
     public void Ask(RaftCore core, IPeers peers)
     {
         long now = Now; // Read once, so that the newest entry of the history always stays.
-        _pauses.OnTick(now);
+        _sleeps.OnTick(now);
         _history.Enqueue((now, _seen));
         while (now - _history.Peek().At > LongestLag * _patience)
             _leastApplied = Math.Max(_leastApplied, _history.Dequeue().Seen);
@@ -95,7 +93,8 @@ internal sealed class Exchanges(
 
     /// <summary>Whether this replica may confirm the term of another one.</summary>
     public bool MayAnswer(RaftCore core, byte peer, PeerMessage.Ping ping) =>
-        ping.Term == core.Term && (core.Leader == peer || (core.Leader == self && Now - ProvenAt(core) <= _patience));
+        ping.Term == core.Term && (core.Leader == peer
+            || (core.Leader == self && Now - ProvenAt(core) <= _patience && _sleeps.KnowsTerm(Now)));
 
     /// <summary>
     /// Decides whether a leader hands over to the sender of a ping. A leader that lags too much to serve clients ends
@@ -103,7 +102,7 @@ internal sealed class Exchanges(
     /// </summary>
     public bool TryYieldTo(RaftCore core, byte peer, PeerMessage.Ping ping)
     {
-        if (core.Leader != self || Applied() >= _leastApplied || !ping.Serves || !core.Members.IsVoter(peer)
+        if (core.Leader != self || Applied().Index >= _leastApplied || !ping.Serves || !core.Members.IsVoter(peer)
             || Now < _nextYield)
             return false;
         _nextYield = Now + (LongestLag * _patience);
@@ -185,7 +184,7 @@ internal sealed class Exchanges(
         if (ProvenAt(core) is > 0 and var proven)
         {
             _awaited.Enqueue((proven, commit));
-            _pauses.OnProven(proven, commit);
+            _sleeps.OnProven(proven, core.Term);
         }
 
         if (_awaited.Count > MostAwaited)
@@ -195,9 +194,9 @@ internal sealed class Exchanges(
 
     private void Settle()
     {
-        long applied = Applied();
-        _pauses.Renew(applied);
-        if (applied < _leastApplied)
+        LogPosition applied = Applied();
+        _sleeps.Renew(applied.Term);
+        if (applied.Index < _leastApplied)
             return;
         while (_awaited.TryPeek(out (long ProvenAt, long Commit) next) && next.Commit <= _seen)
             ServeUntil(_awaited.Dequeue().ProvenAt + _patience);

@@ -58,7 +58,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         _exchanges = new Exchanges(
             Ensemble, options.Replica, options.FeatureLevel, options.TimeProvider, patience * options.Tick)
         {
-            Applied = () => _parts?.Applier.Applied ?? 0,
+            Applied = () => _parts?.Applier.AppliedPosition ?? default,
         };
 
         // A replica may serve for one patience after its leader has confirmed it. The leader, perhaps an earlier one,

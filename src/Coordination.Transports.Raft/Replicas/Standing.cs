@@ -68,7 +68,6 @@ internal sealed class Standing(
 
     public void OnTick()
     {
-        ensemble.ReleaseHeld();
         if (HasCaughtUp)
         {
             _ticksWithout = 0;

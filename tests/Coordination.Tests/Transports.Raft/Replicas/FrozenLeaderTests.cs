@@ -1,3 +1,4 @@
+using Coordination.Raft.Members;
 using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Testing.Contracts;
@@ -9,6 +10,9 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 public sealed class FrozenLeaderTests
 {
     private static readonly int Seeds = TestScale.Factor > 1 ? 20 : 5;
+
+    // Long enough for an election to seem possible, and too short for one.
+    private static readonly TimeSpan Sleep = TimeSpan.FromMilliseconds(420);
 
     [Fact]
     public Task It_ends_no_session_that_another_replica_looks_after() => Simulation.SweepAsync(Seeds, async simulation =>
@@ -44,40 +48,81 @@ public sealed class FrozenLeaderTests
         await world.StopAllAsync();
     });
 
+    /// <summary>The two wake together, and the old leader must not confirm the old term to its follower.</summary>
     [Fact]
-    public Task A_read_waits_out_a_short_pause_on_its_connection() => Simulation.SweepAsync(Seeds, async simulation =>
+    public Task It_releases_no_follower_that_slept_with_it() => Simulation.SweepAsync(Seeds, async simulation =>
     {
         var world = new MemberWorld(simulation);
         await world.StartThreeProcessesAsync();
         byte leader = world.Leader;
-        await using BareConnection connection = await ConnectBareAsync(simulation, world, leader);
+        world.Start(4, 1, 2, 3, 4);
+        await world.AddAsync(4, MemberRoles.Learner);
+        await world.PassAsync(2_000);
+        await using CoordinationClient reader = await world.ConnectAsync("reader", 4);
+        await using CoordinationClient writer = await world.ConnectAsync("writer", NextTo(leader));
+        foreach (byte voter in world.VotersOf(leader).Where(voter => voter != leader))
+        {
+            world.Network.Cut(voter, leader);
+            world.Network.Cut(voter, 4);
+        }
 
-        world.ProcessOf(leader).Pause(TimeSpan.FromMilliseconds(450));
-        await world.PassAsync(440);
-        TimeSpan asked = simulation.Elapsed;
-        ErrorCode code = (await connection.SendAsync(new ExistsRequest("/"))).Code;
+        world.ProcessOf(leader).Pause(TimeSpan.FromMilliseconds(800));
+        world.ProcessOf(4).Pause(TimeSpan.FromMilliseconds(800));
+        await writer.CreateAsync("/new");
+        Task<Stat?> read = reader.ExistsAsync("/new").AsTask();
+        await world.PassAsync(1_000);
+        world.Network.Heal();
 
-        Assert.Equal(ErrorCode.Ok, code);
-        Assert.InRange((simulation.Elapsed - asked).TotalMilliseconds, 10, 400);
+        Assert.NotNull(await read);
         await world.StopAllAsync();
     });
 
-    [Fact]
-    public Task A_held_read_ends_with_the_proof() => Simulation.SweepAsync(Seeds, async simulation =>
+    [Theory]
+    [InlineData(200, ErrorCode.Ok, 200, 400)]
+    [InlineData(5_000, ErrorCode.ConnectionLoss, 400, 700)]
+    public Task A_read_after_a_sleep_waits_for_a_new_proof_until_the_old_one_ends(
+        int unprovenMs, ErrorCode expected, int leastMs, int mostMs) => Simulation.SweepAsync(Seeds, async simulation =>
     {
         var world = new MemberWorld(simulation);
         await world.StartThreeProcessesAsync();
         byte follower = NextTo(world.Leader);
         await using BareConnection connection = await ConnectBareAsync(simulation, world, follower);
-        world.Network.Loses = (_, message) => message is PeerMessage.Pong;
+        TimeSpan woken = simulation.Elapsed + Sleep;
+        world.Network.Loses = (to, message) => to == follower && message is PeerMessage.Pong
+            && simulation.Elapsed < woken + TimeSpan.FromMilliseconds(unprovenMs);
 
-        world.ProcessOf(follower).Pause(TimeSpan.FromMilliseconds(450));
-        await world.PassAsync(440);
-        TimeSpan asked = simulation.Elapsed;
+        world.ProcessOf(follower).Pause(Sleep);
+        await world.PassAsync((int)Sleep.TotalMilliseconds);
         ErrorCode code = (await connection.SendAsync(new ExistsRequest("/"))).Code;
 
-        Assert.Equal(ErrorCode.ConnectionLoss, code);
-        Assert.InRange((simulation.Elapsed - asked).TotalMilliseconds, 10, 700);
+        Assert.Equal(expected, code);
+        Assert.InRange((simulation.Elapsed - woken).TotalMilliseconds, leastMs, mostMs);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_sleep_without_an_election_makes_no_read_wait_for_the_applier() =>
+        Simulation.SweepAsync(Seeds, async simulation =>
+    {
+        TimeSpan lag = TimeSpan.Zero;
+        var world = new MemberWorld(simulation) { AppliesOn = new DiskQueue(simulation.TimeProvider, () => lag) };
+        await world.StartThreeProcessesAsync();
+        byte follower = NextTo(world.Leader);
+        await using BareConnection connection = await ConnectBareAsync(simulation, world, follower);
+        await using CoordinationClient writer = await world.ConnectAsync("writer", world.Leader);
+        lag = TimeSpan.FromSeconds(2);
+        await world.PassAsync(100);
+        Task write = writer.CreateAsync("/new").AsTask();
+        TimeSpan woken = simulation.Elapsed + Sleep;
+
+        world.ProcessOf(follower).Pause(Sleep);
+        await world.PassAsync((int)Sleep.TotalMilliseconds);
+        ErrorCode code = (await connection.SendAsync(new ExistsRequest("/"))).Code;
+
+        Assert.Equal(ErrorCode.Ok, code);
+        Assert.InRange((simulation.Elapsed - woken).TotalMilliseconds, 0, 200);
+        lag = TimeSpan.Zero;
+        await write;
         await world.StopAllAsync();
     });
 

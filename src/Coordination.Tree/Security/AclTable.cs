@@ -97,7 +97,7 @@ internal sealed class AclTable
     /// <summary>Returns a copy of all ACLs by their numbers.</summary>
     public IReadOnlyList<Acl>[] Capture() => [.. _entries.Select(static entry => entry.Acl)];
 
-    private static ulong HashOf(IReadOnlyList<Acl> acl)
+    public static ulong HashOf(IReadOnlyList<Acl> acl)
     {
         var hash = new Hash128(Mixing.Third);
         foreach (Acl entry in acl)

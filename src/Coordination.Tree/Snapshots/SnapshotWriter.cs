@@ -17,6 +17,7 @@ public sealed class SnapshotWriter
     private readonly TreeImage _image;
     private readonly RecordWriter _records = new();
     private readonly ImageWalk _walk;
+    private readonly ImageCheck _check;
     private readonly Dictionary<int, int> _aclNumbers = [];
 
     private int _sessionsWritten;
@@ -28,10 +29,14 @@ public sealed class SnapshotWriter
         ArgumentNullException.ThrowIfNull(image);
         _image = image;
         _walk = new ImageWalk(image);
+        _check = new ImageCheck(image);
         WriteHeader();
     }
 
     /// <summary>Writes the next chunk. Returns false if there is none left.</summary>
+    /// <exception cref="InvalidOperationException">
+    /// The memory of a znode was damaged. The snapshot is incomplete, and could not have been loaded.
+    /// </exception>
     public bool TryWriteChunk(IBufferWriter<byte> sink)
     {
         ArgumentNullException.ThrowIfNull(sink);
@@ -82,6 +87,8 @@ public sealed class SnapshotWriter
 
     private void WriteZnode(Znode znode, int depth)
     {
+        _check.Add(znode, depth);
+
         // This depends on the state of the znode, not on its extension, so that all replicas write the same.
         bool isPlain = znode.Kind == ZnodeKind.Persistent && znode.Creates == 0 && znode.Aversion == 0
             && znode.Pzxid == znode.Czxid;
@@ -134,6 +141,13 @@ public sealed class SnapshotWriter
 
     private void WriteFooter()
     {
+        if (!_check.IsSound)
+        {
+            throw new InvalidOperationException(
+                "A znode in memory does not match the digest of the tree. The memory is bad, or the application has "
+                + "changed data that it had only read. No snapshot was written.");
+        }
+
         _records.Byte(SnapshotFormat.FooterRecord);
         _records.Number(_image.Sessions.Length);
         _records.Number(_image.ZnodeCount);

@@ -15,6 +15,7 @@ public sealed class TreeImage
         TimeMs = tree.LastTimeMs;
         Settings = state.Settings;
         Digest = tree.Digest;
+        ZnodeDigest = state.Store.Digest;
         ZnodeCount = state.Store.Count;
         SlotCount = state.Store.SlotCount;
         Pages = state.Store.Capture(Zxid);
@@ -38,6 +39,9 @@ public sealed class TreeImage
 
     /// <summary>The number of sessions.</summary>
     public int SessionCount => Sessions.Length;
+
+    /// <summary>The part of the znodes in <see cref="Digest"/>.</summary>
+    internal UInt128 ZnodeDigest { get; }
 
     internal TreeSettings Settings { get; }
 

@@ -15,8 +15,11 @@ internal sealed class ZnodeDigest(AclTable acls)
     private const ulong ChildrenTerm = 2;
     private const ulong IdentityTerm = 3;
 
+    public UInt128 Of(Znode znode) => Of(znode, acls.HashOf(znode.AclId));
+
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public UInt128 Of(Znode znode) => DataOf(znode) + ChildrenOf(znode) + IdentityOf(znode);
+    public static UInt128 Of(Znode znode, ulong aclHash) =>
+        DataOf(znode) + ChildrenOf(znode) + IdentityOf(znode, aclHash);
 
     /// <summary>
     /// Returns the change of the digest when a record replaces another one of the same znode, without that of
@@ -59,14 +62,16 @@ internal sealed class ZnodeDigest(AclTable acls)
         return hash.Value;
     }
 
+    private UInt128 IdentityOf(Znode znode) => IdentityOf(znode, acls.HashOf(znode.AclId));
+
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private UInt128 IdentityOf(Znode znode)
+    private static UInt128 IdentityOf(Znode znode, ulong aclHash)
     {
         ref readonly ZnodeHeader header = ref znode.Fields;
         var hash = new Hash128(header.PathHash ^ IdentityTerm);
         hash.Add(header.Czxid, header.CtimeMs);
         hash.Add(znode.Owner, ((long)znode.Kind << 32) | (uint)znode.Aversion);
-        hash.Add(acls.HashOf(header.AclId), IdentityTerm);
+        hash.Add(aclHash, IdentityTerm);
         return hash.Value;
     }
 }

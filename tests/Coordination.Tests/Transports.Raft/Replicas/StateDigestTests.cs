@@ -9,13 +9,16 @@ public sealed class StateDigestTests
 {
     private const int StatesDiffer = 5025;
 
+    // A snapshot would find the damage before the members compare their states.
+    private static readonly SnapshotPolicy NoSnapshots = new(Entries: 10_000, EntriesKept: 10, EntriesPerDigest: 16);
+
     [Theory]
     [InlineData("follower")]
     [InlineData("leader")]
     public Task It_stops_and_the_others_go_on_also_if_it_leads(string mode) =>
         Simulation.RunAsync(2, async simulation =>
     {
-        MemberWorld world = await FoundAsync(simulation);
+        MemberWorld world = await FoundAsync(simulation, NoSnapshots);
         byte bad = world.Replicas.First(replica => replica.Value.Ensemble.Mode == mode).Key;
         await SpoilAsync(world, bad);
 
@@ -30,7 +33,7 @@ public sealed class StateDigestTests
     public Task While_nobody_can_tell_which_is_right_both_go_on_and_say_so() =>
         Simulation.RunAsync(3, async simulation =>
     {
-        MemberWorld world = await FoundAsync(simulation);
+        MemberWorld world = await FoundAsync(simulation, NoSnapshots);
         await world.StopAsync(3);
         await SpoilAsync(world, 1);
         await WriteAsync(world);
@@ -45,9 +48,30 @@ public sealed class StateDigestTests
         await world.StopAllAsync();
     });
 
-    private static async Task<MemberWorld> FoundAsync(Simulation simulation)
+    /// <summary>The digest of the tree still has the old data, so only a snapshot shows the damage.</summary>
+    [Fact]
+    public Task Damage_to_a_znode_that_nobody_writes_gets_into_no_snapshot() =>
+        Simulation.RunAsync(4, async simulation =>
     {
-        var world = new MemberWorld(simulation);
+        MemberWorld world = await FoundAsync(simulation);
+        await using (CoordinationClient reader = await world.ConnectAsync("reader", 1))
+            await FlipAsync(reader);
+
+        await WriteAsync(world);
+        await WriteAsync(world);
+
+        Assert.Equal([1], FailedOf(world));
+        Assert.Contains("does not match the digest", world.Replicas[1].Ensemble.Failure?.Message);
+        await world.StopAsync(1);
+        world.Start(1, 1, 2, 3);
+        await using (CoordinationClient reader = await world.ConnectAsync("second reader", 1))
+            Assert.Equal(new byte[1_000], (await reader.GetAsync("/a")).Data.ToArray());
+        await world.StopAllAsync();
+    });
+
+    private static async Task<MemberWorld> FoundAsync(Simulation simulation, SnapshotPolicy? snapshots = null)
+    {
+        var world = new MemberWorld(simulation) { Snapshots = snapshots };
         for (byte id = 1; id <= 3; id++)
             world.Start(id, 1, 2, 3);
         await using CoordinationClient client = await world.ConnectAsync("founder", 1, 2, 3);
@@ -57,14 +81,19 @@ public sealed class StateDigestTests
         return world;
     }
 
-    // Long data that a client in the same process reads is the tree's own memory.
     private static async Task SpoilAsync(MemberWorld world, byte id)
     {
         await using CoordinationClient client = await world.ConnectAsync("reader", id);
+        await FlipAsync(client);
+        await client.SetAsync("/a", default); // The digest is kept up to date by what changes: the old data leaves it.
+    }
+
+    // Long data that a client in the same process reads is the tree's own memory.
+    private static async Task FlipAsync(CoordinationClient client)
+    {
         ReadOnlyMemory<byte> data = (await client.GetAsync("/a")).Data;
         Assert.True(MemoryMarshal.TryGetArray(data, out ArraySegment<byte> bytes));
         bytes.Array![bytes.Offset] ^= 1; // Not null: it is an array.
-        await client.SetAsync("/a", default); // The digest is kept up to date by what changes: the old data leaves it.
     }
 
     private static async Task WriteAsync(MemberWorld world)

@@ -107,6 +107,13 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
         Written = Written.With(OpCode.GetData, sizeof(int) + bytes);
     }
 
+    /// <summary>Refuses a request in its turn. It is a sign of life, as a busy client sends no pings.</summary>
+    public void Refuse(EnsembleConnection ensemble, in PendingAnswer refusal)
+    {
+        ensemble.TryProveAlive();
+        AnswerInTurn(refusal);
+    }
+
     /// <summary>Adds a request that the server answers itself, after all earlier ones.</summary>
     public void AnswerInTurn(in PendingAnswer request)
     {

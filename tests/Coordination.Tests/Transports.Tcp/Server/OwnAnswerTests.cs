@@ -1,12 +1,13 @@
 using System.Buffers.Binary;
 using Coordination.Protocol;
 using Coordination.Requests;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.Transports.Tcp.Server;
 
 /// <summary>
-/// The zxid of answers that the server makes itself. They can overtake events, and a client re-arms its watches from
-/// the zxid of its last answer.
+/// Answers that the server makes itself. They can overtake events, and a client re-arms its watches from the zxid of
+/// its last answer.
 /// </summary>
 public sealed class OwnAnswerTests
 {
@@ -41,6 +42,23 @@ public sealed class OwnAnswerTests
         await client.SendAsync(WithoutBody(xid: 1, (int)OpCode.GetData));
 
         Assert.Equal(Zxid.None, (await client.ReadHeaderAsync()).Zxid);
+    }
+
+    [Fact]
+    public async Task Requests_that_the_server_refuses_keep_their_session_alive()
+    {
+        var time = new FakeTimeProvider();
+        await using TcpWorld world = TcpWorld.Start(null, o => o.TimeProvider = time);
+        await using RawClient client = await RawClient.OpenAsync(world.Server.EndPoint, timeoutMs: 1_000);
+
+        for (int i = 0; i < 100; i++)
+        {
+            time.Advance(TimeSpan.FromMilliseconds(50));
+            await client.SendAsync(new byte[] { 0, 0, 0, 14, 0, 0, 0, 1, 0, 0, 0, 3, 0, 0, 0, 1, 97, 0 }); // exists "a"
+            Assert.Equal(ErrorCode.BadArguments, (await client.ReadHeaderAsync()).Code);
+        }
+
+        Assert.Equal(1, world.Ensemble.SessionCount);
     }
 
     private static byte[] WithoutBody(int xid, int operation)

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Coordination.Internal;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
 using Microsoft.Extensions.Logging;
@@ -111,6 +112,7 @@ internal sealed class PeerListener : IDisposable
             RequireWord(socket);
             stream = _links.Security.Accept(socket, _links.Self(), out PeerHello hello);
             socket.ReceiveTimeout = 0;
+            KeepAlive.TurnOn(socket); // This side never writes, and a lost machine never connects again.
             Admit(socket, hello, PeerSecurity.CertificateOf(stream));
             peer = hello.Replica;
             dialler = $"replica {peer.ReplicaId} at {dialler}";

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Coordination.Internal;
 using Docker.DotNet.Handler.Abstractions;
 using Microsoft.Extensions.Logging;
 
@@ -11,11 +12,6 @@ namespace Coordination.Recipes.Containers.Engines.DockerApi;
 /// </summary>
 internal sealed class DockerTransport : IDockerHandlerFactory<SocketsHttpHandler>
 {
-    // A machine that has vanished is noticed after a minute and a half without an answer.
-    private const int KeepAliveSeconds = 60;
-    private const int ProbeSeconds = 10;
-    private const int ProbeCount = 3;
-
     // The engine answers a request for any host.
     private static readonly Uri AnyHost = new("http://engine/");
 
@@ -68,10 +64,7 @@ internal sealed class DockerTransport : IDockerHandlerFactory<SocketsHttpHandler
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, KeepAliveSeconds);
-            socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, ProbeSeconds);
-            socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount, ProbeCount);
-            socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
+            KeepAlive.TurnOn(socket);
             await socket.ConnectAsync(engine, cancellationToken).ConfigureAwait(false);
             return new NetworkStream(socket, ownsSocket: true);
         }

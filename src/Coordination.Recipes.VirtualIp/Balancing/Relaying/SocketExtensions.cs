@@ -1,15 +1,11 @@
 using System.Net.Sockets;
+using Coordination.Internal;
 
 namespace Coordination.Recipes.VirtualIp.Balancing.Relaying;
 
 /// <summary>What the sockets of clients and servers have in common.</summary>
 internal static class SocketExtensions
 {
-    // A host that has vanished is noticed after a minute and a half without an answer.
-    private const int KeepAliveSeconds = 60;
-    private const int ProbeSeconds = 10;
-    private const int ProbeCount = 3;
-
     // The option TCP_INFO of Linux, and the places of two numbers in it: tcpi_bytes_acked and tcpi_notsent_bytes.
     private const int TcpInfo = 11;
     private const int TcpInfoBytes = 148;
@@ -20,10 +16,7 @@ internal static class SocketExtensions
     public static void Prepare(this Socket socket)
     {
         socket.NoDelay = true;
-        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, KeepAliveSeconds);
-        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, ProbeSeconds);
-        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount, ProbeCount);
-        socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
+        KeepAlive.TurnOn(socket);
     }
 
     /// <summary>

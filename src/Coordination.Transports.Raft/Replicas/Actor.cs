@@ -14,6 +14,8 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
     private List<T> _inbox = [];
     private List<T> _taken = [];
     private bool _isRunning;
+    private volatile bool _isWorking; // Whether a thread has taken messages, and is not done with them.
+    private int _urgentPosts; // Since messages were last taken.
     private volatile bool _isOver;
     private Completion<bool>? _ended;
 
@@ -48,6 +50,20 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
         }
 
         ActorThread.Start(this, scheduler);
+    }
+
+    /// <summary>
+    /// Sends one of a series of messages, such as ticks. If the one before has not been taken, the thread that has
+    /// woken the actor may be blocked. Then another thread runs the actor.
+    /// </summary>
+    public void PostUrgently(in T message)
+    {
+        bool isStuck;
+        lock (_gate)
+            isStuck = !_isWorking && ++_urgentPosts == 2;
+        Post(message);
+        if (isStuck && scheduler == WorkScheduler.ThreadPool) // In a simulation no thread keeps a woken actor.
+            scheduler.PostApart(this);
     }
 
     /// <summary>Stops the actor. It begins no further messages.</summary>
@@ -85,6 +101,7 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
             fail(error);
         }
 
+        _isWorking = false;
         return true;
     }
 
@@ -110,6 +127,7 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
             if (TryRest())
                 return false;
             (_inbox, _taken) = (_taken, _inbox);
+            (_isRunning, _isWorking, _urgentPosts) = (true, true, 0);
             return true;
         }
     }
@@ -117,6 +135,8 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
     // The caller holds the lock.
     private bool TryRest()
     {
+        if (_isWorking)
+            return true; // Another thread has taken the actor over, and also looks for its next messages.
         if (_inbox.Count > 0 && !_isOver)
             return false;
         _isRunning = false;

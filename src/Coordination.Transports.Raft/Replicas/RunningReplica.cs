@@ -349,7 +349,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         void OnTick(object? state)
         {
             if (!IsAlone)
-                parts.Core.Post(tick);
+                parts.Core.PostUrgently(tick);
             parts.Watch.Look(interval);
             lull?.Look(parts.Watch.WaitsForDisk);
             if (_log?.Breakage is { } breakage)

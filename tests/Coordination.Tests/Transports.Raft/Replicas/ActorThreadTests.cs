@@ -34,6 +34,55 @@ public sealed class ActorThreadTests
     }
 
     [Fact]
+    public void Urgent_messages_take_an_actor_from_a_blocked_thread_that_has_woken_it()
+    {
+        var taken = new BlockingCollection<int>();
+        var core = new TestActor(isBrief: true, messages => messages.ForEach(taken.Add));
+        using var woken = new ManualResetEventSlim();
+        using var unblocked = new ManualResetEventSlim();
+        var applier = new TestActor(isBrief: false, _ =>
+        {
+            core.Post(1);
+            woken.Set();
+            unblocked.Wait(2 * Patience, CancellationToken.None);
+        });
+        applier.Post(0);
+        Assert.True(woken.Wait(Patience, TestContext.Current.CancellationToken));
+
+        core.PostUrgently(2);
+        core.PostUrgently(3);
+
+        Assert.Equal([1, 2, 3], [Next(), Next(), Next()]);
+        unblocked.Set();
+        core.Post(4);
+        Assert.Equal(4, Next());
+
+        int Next() => taken.TryTake(out int next, Patience) ? next : throw new TimeoutException();
+    }
+
+    [Fact]
+    public async Task An_actor_that_is_taken_over_works_on_one_thread_at_a_time_and_loses_no_message()
+    {
+        const int Count = 100_000;
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        (int workers, int overlaps, int next) = (0, 0, 0);
+        var actor = new TestActor(isBrief: true, messages =>
+        {
+            Interlocked.Add(ref overlaps, Interlocked.Increment(ref workers) - 1);
+            messages.ForEach(message => next += message == next ? 1 : 0);
+            Interlocked.Decrement(ref workers);
+            if (messages[^1] == Count - 1)
+                done.SetResult();
+        });
+
+        for (int i = 0; i < Count; i++)
+            actor.PostUrgently(i);
+
+        await done.Task.WaitAsync(TestContext.Current.CancellationToken);
+        Assert.Equal((0, Count), (overlaps, next));
+    }
+
+    [Fact]
     public void Code_of_the_application_may_wait_for_an_actor_that_it_has_woken()
     {
         using var answered = new ManualResetEventSlim();

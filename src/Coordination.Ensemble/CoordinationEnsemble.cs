@@ -259,8 +259,11 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
     /// For a log that does not order at once: everything that was committed before a sync is applied.
     /// </summary>
     /// <param name="origin">What <see cref="ICommandLog.TrySync"/> was called with.</param>
-    public void CompleteSync(object origin) =>
-        Settle(origin, static (_, origin) => ((EnsembleConnection)origin!).Requests.OnSynced()); // Not null: as above.
+    public void CompleteSync(object origin) => Settle(origin, static (state, origin) =>
+    {
+        if (state.MayServeOrLetGo())
+            ((EnsembleConnection)origin!).Requests.OnSynced(); // Not null: as above.
+    });
 
     /// <summary>
     /// Closes every connection, and waits until each has been told, but not longer than <see
@@ -313,6 +316,8 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
     {
         try
         {
+            if (!_state.MayAnswer && HasOrigin(batch))
+                _state.MayServeOrLetGo(); // The process may have stood still since the requests came.
             ComingRequests.Tell(_state.Tree, batch);
             foreach (LoggedCommand logged in batch)
             {
@@ -335,6 +340,17 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
             _state.Fail(error);
             return error;
         }
+    }
+
+    private static bool HasOrigin(ReadOnlySpan<LoggedCommand> batch)
+    {
+        foreach (ref readonly LoggedCommand logged in batch)
+        {
+            if (logged.Origin is not null)
+                return true;
+        }
+
+        return false;
     }
 
     /// <summary>Acts on what the log says about a command or a sync.</summary>

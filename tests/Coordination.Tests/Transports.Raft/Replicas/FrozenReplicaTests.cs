@@ -6,8 +6,8 @@ using Coordination.Transports.Raft.Peers;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
-/// <summary>A leader stands still. Its clients call it directly, as a thread would that wakes before its core.</summary>
-public sealed class FrozenLeaderTests
+/// <summary>A replica stands still. Clients call it directly, as a thread would that wakes before its core.</summary>
+public sealed class FrozenReplicaTests
 {
     private static readonly int Seeds = TestScale.Factor > 1 ? 20 : 5;
 
@@ -15,7 +15,8 @@ public sealed class FrozenLeaderTests
     private static readonly TimeSpan Sleep = TimeSpan.FromMilliseconds(420);
 
     [Fact]
-    public Task It_ends_no_session_that_another_replica_looks_after() => Simulation.SweepAsync(Seeds, async simulation =>
+    public Task A_leader_ends_no_session_that_another_replica_looks_after() =>
+        Simulation.SweepAsync(Seeds, async simulation =>
     {
         var world = new MemberWorld(simulation) { SessionTimeout = TimeSpan.FromSeconds(4) };
         await world.StartThreeProcessesAsync();
@@ -34,7 +35,7 @@ public sealed class FrozenLeaderTests
     });
 
     [Fact]
-    public Task It_answers_no_read_from_its_old_term() => Simulation.SweepAsync(Seeds, async simulation =>
+    public Task A_leader_answers_no_read_from_its_old_term() => Simulation.SweepAsync(Seeds, async simulation =>
     {
         var world = new MemberWorld(simulation);
         await world.StartThreeProcessesAsync();
@@ -50,7 +51,7 @@ public sealed class FrozenLeaderTests
 
     /// <summary>The two wake together, and the old leader must not confirm the old term to its follower.</summary>
     [Fact]
-    public Task It_releases_no_follower_that_slept_with_it() => Simulation.SweepAsync(Seeds, async simulation =>
+    public Task A_leader_releases_no_follower_that_slept_with_it() => Simulation.SweepAsync(Seeds, async simulation =>
     {
         var world = new MemberWorld(simulation);
         await world.StartThreeProcessesAsync();
@@ -123,6 +124,27 @@ public sealed class FrozenLeaderTests
         Assert.InRange((simulation.Elapsed - woken).TotalMilliseconds, 0, 200);
         lag = TimeSpan.Zero;
         await write;
+        await world.StopAllAsync();
+    });
+
+    /// <summary>The commit of the write waits in the socket, and is the first thing that the follower reads.</summary>
+    [Fact]
+    public Task A_replica_that_has_outslept_its_proof_answers_no_earlier_request() =>
+        Simulation.SweepAsync(Seeds, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeProcessesAsync();
+        byte follower = NextTo(world.Leader);
+        await using BareConnection connection = await ConnectBareAsync(simulation, world, follower);
+        world.Network.Sent = (from, _, message) =>
+        {
+            if (from == follower && message is PeerMessage.Commands)
+                world.ProcessOf(follower).Pause(TimeSpan.FromSeconds(5));
+        };
+
+        ErrorCode code = (await connection.SendAsync(new SetDataRequest("/", default, -1))).Code;
+
+        Assert.Equal(ErrorCode.ConnectionLoss, code);
         await world.StopAllAsync();
     });
 

@@ -35,6 +35,16 @@ internal sealed partial class SnapshotReceiver(
         return last?.Header.Position == position ? last : null;
     }
 
+    /// <summary>
+    /// Forgets a checked snapshot that is not newer than an index. Nobody takes one whose entries the log had. Any
+    /// thread may call this.
+    /// </summary>
+    public void ForgetCheckedUpTo(long index)
+    {
+        if (Volatile.Read(ref _checked) is { } last && last.Header.Position.Index <= index)
+            Interlocked.CompareExchange(ref _checked, null, last);
+    }
+
     protected override void On(List<(byte Peer, PeerMessage.SnapshotPart? Part)> messages)
     {
         foreach ((byte peer, PeerMessage.SnapshotPart? part) in messages)

@@ -23,7 +23,7 @@ internal sealed partial class SnapshotSender(
     // If a replica asks for nothing for this long, it is gone or a message was lost. The core then decides again.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
-    // After the last part the replica checks the whole snapshot.
+    // After the last part the replica checks the whole snapshot. It gets this time, and as much again for each GiB.
     private static readonly TimeSpan PatienceAtEnd = TimeSpan.FromMinutes(1);
 
     // The greatest number of times that the patience is doubled.
@@ -65,7 +65,8 @@ internal sealed partial class SnapshotSender(
         foreach ((byte peer, OutgoingSnapshot sending) in _sendings.ToArray())
         {
             int late = _late.GetValueOrDefault(peer);
-            TimeSpan patience = (sending.AwaitsCheck ? PatienceAtEnd : Patience) * (1 << late);
+            TimeSpan patience =
+                (sending.AwaitsCheck ? PatienceAtEnd * (1 + (sending.Bytes >> 30)) : Patience) * (1 << late);
             if (time.GetElapsedTime(sending.Asked) <= patience)
                 continue;
             _late[peer] = Math.Min(late + 1, MostDoublings);

@@ -54,6 +54,7 @@ internal sealed class Snapshots(
         }
 
         Applied = entries[^1].Position;
+        parts.Receiver.ForgetCheckedUpTo(Applied.Index);
         TakeIfDue();
     }
 
@@ -106,7 +107,6 @@ internal sealed class Snapshots(
         if (parts.Taker.IsTaking || Applied.Index == 0)
             return;
         _limits = policy.For(ensemble.ZnodeCount, ensemble.ContentBytes);
-        parts.Receiver.TakeChecked(default); // If the log had all entries of a received one, nobody has taken it.
         (_entries, _bytes, _share) = (0, 0, Draw(random));
         LogPosition end = PlantedBugs.IsOn(PlantedBugs.SnapshotSaysLess)
             ? Applied with { Index = Applied.Index - 1 } : Applied;

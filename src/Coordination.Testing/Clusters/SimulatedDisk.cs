@@ -257,6 +257,8 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
 
         public long Length => file.Length;
 
+        public void OnRenamed(string location) => name = location[disk.Locate("").Length..];
+
         public int Read(long offset, Span<byte> into)
         {
             if (file.IsUnreadable)

@@ -82,6 +82,7 @@ internal sealed class SegmentPreparer(DataDirectory directory) : IThreadPoolWork
         if (!PlantedBugs.IsOn(PlantedStorageBugs.StartsUnsynced))
             file.Sync();
         Storage.Rename(Name, header.Name);
+        file.OnRenamed(Storage.Locate(header.Name));
         if (!PlantedBugs.IsOn(PlantedStorageBugs.ForgetsDirectory))
             Storage.SyncDirectory(SegmentName.Directory);
         int length = _filled;

@@ -35,6 +35,10 @@ internal sealed class FaultyDisk
     /// <summary>Whether it is a file system of its own, which <see cref="Fill"/> can fill.</summary>
     public bool IsSmall { get; private init; }
 
+    /// <summary>The directories that were synced, relative to <see cref="Data"/>.</summary>
+    public IEnumerable<string> SyncedDirectories =>
+        _kept.GetFileSystemInfos("*.synced").Select(link => Path.GetRelativePath(Data.FullName, link.LinkTarget ?? ""));
+
     /// <summary>What the environment of the replica's process needs, as <c>NAME=VALUE</c>.</summary>
     public string[] Variables => _library is null
         ? []
@@ -90,7 +94,7 @@ internal sealed class FaultyDisk
     {
         Data.Delete(recursive: true);
         Data.Create();
-        Array.ForEach(_kept.GetFiles(), static file => file.Delete());
+        Array.ForEach(_kept.GetFileSystemInfos(), static file => file.Delete());
     }
 
     /// <summary>Whether a file has reached a length, and no file of this length has unsynced writes.</summary>
@@ -103,6 +107,9 @@ internal sealed class FaultyDisk
 
     /// <summary>From now on there is no room for anything, or there is some again.</summary>
     public void SetFull(bool isFull) => Set("full", isFull);
+
+    /// <summary>From now on the file system refuses all writes, or takes them again.</summary>
+    public void SetReadOnly(bool isReadOnly) => Set("read-only", isReadOnly);
 
     /// <summary>From now on every sync fails, or none does.</summary>
     public void SetFailing(bool isFailing) => Set("failing", isFailing);

@@ -3,7 +3,7 @@ using Coordination.Transports.Tcp.Client;
 
 namespace Coordination.Interop.Tests.Replicas;
 
-/// <summary>One <c>samples/Server</c> on a bad disk. The syncs of the disk fail or hang.</summary>
+/// <summary>One <c>samples/Server</c> on a bad disk. Its writes or syncs fail, or its syncs hang.</summary>
 public sealed class ServerDiskTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("coordination-disk-");
@@ -18,9 +18,31 @@ public sealed class ServerDiskTests : IDisposable
         Task writing = client.CreateAsync("/unsynced").AsTask();
 
         Assert.Equal(1, await server.WaitForExitAsync());
-        await server.WaitForLineAsync("could not be synced: Input/output error.");
+        await server.WaitForLineAsync("1.log could not be synced: Input/output error.");
         await client.DisposeAsync();
         await Assert.ThrowsAnyAsync<CoordinationException>(() => writing);
+    });
+
+    [Fact]
+    public Task A_file_system_that_becomes_read_only_ends_the_server_with_status_1() =>
+        RunAsync(async (server, client) =>
+    {
+        server.Disk.SetReadOnly(true);
+        Task writing = client.CreateAsync("/unwritten").AsTask();
+
+        Assert.Equal(1, await server.WaitForExitAsync());
+        await server.WaitForLineAsync("1.log could not be written at offset ");
+        await server.WaitForLineAsync(": the file system is read-only.");
+        await client.DisposeAsync();
+        await Assert.ThrowsAnyAsync<CoordinationException>(() => writing);
+    });
+
+    /// <summary>A simulated disk shows when they are synced. This shows that the syncs reach the system.</summary>
+    [Fact]
+    public Task Directories_with_new_files_are_synced() => RunAsync((server, _) =>
+    {
+        Assert.Equal([".", "log"], server.Disk.SyncedDirectories.Except(["snap"]).Order(StringComparer.Ordinal));
+        return Task.CompletedTask;
     });
 
     [Fact]

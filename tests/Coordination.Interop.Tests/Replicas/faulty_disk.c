@@ -2,7 +2,8 @@
  * Stands between a process and its disk (LD_PRELOAD). Of every write below FAULTY_DISK_ROOT that no sync has covered
  * yet it keeps what stood there before, below FAULTY_DISK_KEPT: a test that kills the process can undo such writes, as
  * the loss of power does. While the file "full" is there, writes find no room; while "failing" is there, syncs fail;
- * while "hanging" is there, they wait, and the first one creates "hung".
+ * while "hanging" is there, they wait, and the first one creates "hung". While "read-only" is there, writes fail as on
+ * such a file system. A directory that was synced gets the link INODE.synced.
  *
  * A file is kept as INODE.file, a second name of it, and INODE.undo: for each write its offset, its length, the length
  * of the file before it and the number of bytes that follow, as 64-bit numbers, and the bytes that it replaced.
@@ -85,6 +86,10 @@ static ssize_t write_at(int file, const void *bytes, size_t count, off_t offset,
         errno = ENOSPC;
         return -1;
     }
+    if (is_there("read-only")) {
+        errno = EROFS;
+        return -1;
+    }
     pthread_mutex_lock(&gate);
     keep(file, &state, count, offset);
     ssize_t written = next(file, bytes, count, offset);
@@ -99,6 +104,15 @@ static void hang(void)
     close(open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
     while (is_there("hanging"))
         usleep(10000);
+}
+
+/* Makes a link with the given name to an open directory. */
+static void note_directory(int directory, const char *name)
+{
+    char link[64], path[4096] = { 0 };
+    snprintf(link, sizeof link, "/proc/self/fd/%d", directory);
+    if (readlink(link, path, sizeof path - 1) > 0 && symlink(path, name) != 0 && errno != EEXIST)
+        abort();
 }
 
 static int sync_by(int file, const char *name)
@@ -121,6 +135,9 @@ static int sync_by(int file, const char *name)
         unlink(path);
         name_of(path, sizeof path, &state, "file");
         unlink(path);
+        name_of(path, sizeof path, &state, "synced");
+        if (S_ISDIR(state.st_mode))
+            note_directory(file, path);
     }
     pthread_mutex_unlock(&gate);
     return result;

@@ -7,6 +7,8 @@ internal sealed class DiskFile(SafeFileHandle handle, string path, SpareFiles sp
 {
     public long Length => RandomAccess.GetLength(handle);
 
+    public void OnRenamed(string location) => path = location;
+
     public int Read(long offset, Span<byte> into)
     {
         int total = 0;

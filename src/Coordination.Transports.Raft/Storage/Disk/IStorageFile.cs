@@ -5,6 +5,9 @@ internal interface IStorageFile : IDisposable
 {
     long Length { get; }
 
+    /// <summary>Notes the name that the file was given while it is open, so that errors have that one.</summary>
+    void OnRenamed(string location);
+
     /// <summary>Reads until the span is full or the file ends. Returns the number of bytes read.</summary>
     int Read(long offset, Span<byte> into);
 

@@ -83,6 +83,12 @@ public sealed class SimulatedProcess
     /// <summary>Completes when the body ends or the process crashes.</summary>
     public Task Ended { get; }
 
+    /// <summary>The replica that runs in this process; null if there is none.</summary>
+    internal SimulatedReplica? Replica { get; set; }
+
+    /// <summary>Whether <see cref="CutPower"/> has ended this process.</summary>
+    internal bool HasLostPower { get; private set; }
+
     internal int Number { get; }
 
     /// <summary>
@@ -186,6 +192,7 @@ public sealed class SimulatedProcess
         if (IsCrashed)
             return;
         _kernel.Tell(Name, "loses power");
+        HasLostPower = true;
         Crash();
         _machine.Files?.CutPower();
     }

@@ -15,7 +15,7 @@ namespace Coordination.Testing;
 /// <see cref="TimeProviderExtensions.DelayAsync"/>, <c>WaitAsync</c> with the clock, <c>WhenAll</c>, <c>WhenAny</c> and
 /// iterators. If code continues on another thread, the run fails with <see cref="SimulationEscapedException"/>.
 /// </remarks>
-public sealed class Simulation
+public sealed partial class Simulation
 {
     /// <summary>The environment variable that makes <see cref="SweepAsync"/> run only the seed that it names.</summary>
     public const string SeedVariable = "COORDINATION_SEED";
@@ -208,22 +208,6 @@ public sealed class Simulation
         if (!crashed.IsCrashed)
             throw new InvalidOperationException($"The process '{crashed}' has not crashed.");
         return Start(AddProcess(crashed.TakeNextName(), crashed), body, client);
-    }
-
-    /// <summary>
-    /// Cuts a process off until <see cref="Heal"/>: see <see cref="FaultTransport.Partition(bool, bool)"/>.
-    /// </summary>
-    public void Partition(SimulatedProcess process, bool requests = true, bool answers = true)
-    {
-        ArgumentNullException.ThrowIfNull(process);
-        process.Transport.Partition(requests, answers);
-    }
-
-    /// <summary>Ends a partition.</summary>
-    public void Heal(SimulatedProcess process)
-    {
-        ArgumentNullException.ThrowIfNull(process);
-        process.Transport.Heal();
     }
 
     /// <summary>

@@ -22,7 +22,6 @@ internal sealed class SimulatedReplica : ITransport
 
     private readonly SimulatedCluster _cluster;
     private readonly SeededRandom _random;
-    private SimulatedDisk _disk;
     private int _disks;
     private bool _autoJoin;
     private RunningReplica? _running;
@@ -42,6 +41,8 @@ internal sealed class SimulatedReplica : ITransport
     public byte Id { get; }
 
     public ReplicaAudit Audit { get; private set; }
+
+    public SimulatedDisk Disk { get; private set; }
 
     /// <summary>The address for other replicas.</summary>
     public string Address => _cluster.Members[Id - 1].Address;
@@ -73,12 +74,21 @@ internal sealed class SimulatedReplica : ITransport
     /// <summary>Crashes the replica at once or at one of the next operations of its disk, or stops it.</summary>
     public void FailSoon()
     {
-        if (_random.Chance(0.3))
-            Process.Crash();
-        else if (_random.Chance(0.2))
-            Suffer(FaultKind.RestartReplica, _random.NextTime(TimeSpan.Zero, LongestDowntime));
-        else
-            _disk.Plan = (_disk.Steps + _random.Next(1, 10), DiskFaults[_random.Next(DiskFaults.Length)]);
+        TimeSpan downtime = _random.NextTime(TimeSpan.Zero, LongestDowntime);
+        bool isAtOnce = _random.Chance(0.44);
+        FaultKind kind = isAtOnce && _random.Chance(0.32) ? FaultKind.RestartReplica
+            : _random.Chance(0.5) ? FaultKind.CutReplicaPower : FaultKind.CrashReplica;
+
+        // A schedule has no faults of disks. It ends the process at once instead.
+        _cluster.Simulation.Journal.Draw(Process, kind, downtime);
+        if (isAtOnce)
+        {
+            Suffer(kind, downtime);
+            return;
+        }
+
+        _nextStart = (downtime, kind == FaultKind.CutReplicaPower);
+        Disk.Plan = (Disk.Steps + _random.Next(1, 10), DiskFaults[_random.Next(DiskFaults.Length)]);
     }
 
     /// <summary>Applies a scheduled fault. While the replica is down, nothing happens.</summary>
@@ -92,7 +102,7 @@ internal sealed class SimulatedReplica : ITransport
                 Process.Pause(time);
                 break;
             case FaultKind.PartitionReplica:
-                Isolate();
+                CutOff(from: null, sent: true, received: true);
                 new DelayedWork(_cluster.Simulation.FaultClock, Heal).Start(time);
                 break;
             case FaultKind.SlowReplicaDisk:
@@ -112,7 +122,7 @@ internal sealed class SimulatedReplica : ITransport
     /// <summary>Flips a bit on the disk and crashes the process. The next process must find the damage.</summary>
     public void Damage()
     {
-        _disk.Damage();
+        Disk.Damage();
         Audit.Forgive();
         Process.Crash();
     }
@@ -129,23 +139,32 @@ internal sealed class SimulatedReplica : ITransport
     /// <summary>
     /// Cuts the replica off from one other or from all, in one direction or both. A single replica has no others.
     /// </summary>
-    public void CutOff()
+    public void CutOffAtRandom()
     {
         if (_cluster.Members.Count == 0)
             return;
-        RecordCut();
         int directions = _random.Next(3);
         byte? one = _random.Chance(0.5) ? null : _cluster.Members[_random.Next(_cluster.Members.Count)].Id;
-        foreach (RaftPeer other in _cluster.Members.Where(member => one is null || member.Id == one))
+        CutOff(one, sent: directions != 1, received: directions != 2);
+    }
+
+    /// <summary>Cuts links of the replica.</summary>
+    /// <param name="from">The replica at the other end; null for all.</param>
+    /// <param name="sent">Whether to cut what this replica sends.</param>
+    /// <param name="received">Whether to cut what this replica receives.</param>
+    public void CutOff(byte? from, bool sent, bool received)
+    {
+        _cut ??= _cluster.Simulation.Journal.Add(Process, FaultKind.PartitionReplica);
+        foreach (RaftPeer other in _cluster.Members.Where(member => from is null || member.Id == from))
         {
-            if (directions != 1)
+            if (sent)
                 _cluster.Network.Cut(Id, other.Id);
-            if (directions != 2)
+            if (received)
                 _cluster.Network.Cut(other.Id, Id);
         }
     }
 
-    /// <summary>Ends <see cref="CutOff"/>.</summary>
+    /// <summary>Ends all cuts of its links.</summary>
     public void Heal()
     {
         _cluster.Network.Heal(Id);
@@ -157,20 +176,8 @@ internal sealed class SimulatedReplica : ITransport
     public void StopFaults()
     {
         Heal();
-        _disk.Spare();
+        Disk.Spare();
         _slowUntil = TimeSpan.Zero;
-    }
-
-    private void RecordCut() => _cut ??= _cluster.Simulation.Journal.Add(Process, FaultKind.PartitionReplica);
-
-    private void Isolate()
-    {
-        RecordCut();
-        foreach (RaftPeer other in _cluster.Members)
-        {
-            _cluster.Network.Cut(Id, other.Id);
-            _cluster.Network.Cut(other.Id, Id);
-        }
     }
 
     private void SlowDown(TimeSpan time)
@@ -210,19 +217,20 @@ internal sealed class SimulatedReplica : ITransport
         }
     }
 
-    [MemberNotNull(nameof(_disk), nameof(Audit))]
+    [MemberNotNull(nameof(Disk), nameof(Audit))]
     private void PutInDisk()
     {
-        _disk = new SimulatedDisk(_random.Fork(_disks++ == 0 ? "disk" : $"disk {_disks}"))
+        Disk = new SimulatedDisk(_random.Fork(_disks++ == 0 ? "disk" : $"disk {_disks}"))
         {
             Stopped = () => Process.Crash(),
         };
-        Audit = new ReplicaAudit(Id, _disk, _cluster.Audit);
+        Audit = new ReplicaAudit(Id, Disk, _cluster.Audit);
     }
 
     private void Start()
     {
         SimulatedProcess process = Process;
+        process.Replica = this;
         process.Crashed += RestartLater;
         SeededRandom random = _random.Fork(process.Name);
         var options = new RaftReplicaOptions { LoggerFactory = NullLoggerFactory.Instance };
@@ -248,7 +256,7 @@ internal sealed class SimulatedReplica : ITransport
         try
         {
             _running = RunningReplica.Begin(
-                options, _disk, storage, _cluster.Network.Connect(Id, process.TimeProvider));
+                options, Disk, storage, _cluster.Network.Connect(Id, process.TimeProvider));
             _running.Failed.Register(() => OnFailed(_running.Ensemble.Failure));
             _cluster.Faults.Start(process, _cluster.Mix, replica: this);
         }
@@ -305,10 +313,10 @@ internal sealed class SimulatedReplica : ITransport
 
     private void Restart()
     {
-        if (_nextStart?.LosesPower ?? _random.Chance(0.5))
-            _disk.CutPower();
+        if (Process.HasLostPower || (_nextStart?.LosesPower ?? _random.Chance(0.5)))
+            Disk.CutPower();
         else
-            _disk.Kill();
+            Disk.Kill();
         _nextStart = null;
         Process = _cluster.Simulation.AddProcess(Process.TakeNextName(), Process);
         Start();

@@ -19,9 +19,6 @@ internal sealed class FaultDriver(
     private const double PauseChance = 0.7; // Of the faults at answers; the others are partitions.
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
-    // A schedule names the crash of a replica. The seed also draws the operation of the disk at which it happens.
-    private static readonly TimeSpan Downtime = TimeSpan.FromSeconds(5);
-
     private readonly SeededRandom _clockJumps = random.Fork("clock jumps");
     private bool _isStopped;
 
@@ -39,7 +36,7 @@ internal sealed class FaultDriver(
         if (replica is not null)
         {
             Schedule(random, faults.PartitionsPerMinute, () => Partition(replica));
-            Schedule(random, faults.CrashesPerMinute, () => Fail(replica));
+            Schedule(random, faults.CrashesPerMinute, replica.FailSoon);
         }
 
         if (transport is null)
@@ -132,14 +129,8 @@ internal sealed class FaultDriver(
     {
         TimeSpan time = DrawTime(faults.MaxPartition);
         Journal.Draw(process, FaultKind.PartitionReplica, time);
-        replica.CutOff();
+        replica.CutOffAtRandom();
         new DelayedWork(Clock, replica.Heal).Start(time);
-    }
-
-    private void Fail(SimulatedReplica replica)
-    {
-        Journal.Draw(process, FaultKind.CrashReplica, Downtime);
-        replica.FailSoon();
     }
 
     // One half outlasts the session, if faults may be that long.

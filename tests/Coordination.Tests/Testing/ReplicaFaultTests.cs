@@ -78,6 +78,60 @@ public sealed class ReplicaFaultTests
         Assert.True(cluster.IsServing);
     });
 
+    [Theory, InlineData(true, true), InlineData(true, false), InlineData(false, true)]
+    public Task A_test_cuts_a_leader_off_and_lets_it_back(bool sent, bool received) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        SimulatedEnsemble cluster = simulation.Cluster();
+        await simulation.TimeProvider.DelayAsync(5 * Second);
+        SimulatedProcess leader = cluster.Process;
+
+        simulation.Partition(leader, sent, received);
+        await simulation.TimeProvider.DelayAsync(5 * Second);
+        Assert.NotSame(leader, cluster.Process);
+        Assert.False(cluster.IsServing);
+
+        simulation.Heal(leader);
+        await simulation.TimeProvider.DelayAsync(5 * Second);
+        Assert.True(cluster.IsServing);
+    });
+
+    [Fact]
+    public Task A_leader_that_has_lost_one_link_leads_on() => Simulation.RunAsync(1, async simulation =>
+    {
+        SimulatedEnsemble cluster = simulation.Cluster();
+        SimulatedProcess client = simulation.Spawn("client", static _ => Task.CompletedTask);
+        await simulation.TimeProvider.DelayAsync(5 * Second);
+        SimulatedProcess leader = cluster.Process;
+        SimulatedProcess follower = cluster.Replicas.First(replica => replica != leader);
+
+        simulation.PartitionBetween(leader, follower);
+        await simulation.TimeProvider.DelayAsync(5 * Second);
+        Assert.Same(leader, cluster.Process);
+        Assert.False(cluster.IsServing);
+
+        simulation.Heal(follower);
+        await simulation.TimeProvider.DelayAsync(5 * Second);
+        Assert.True(cluster.IsServing);
+        Assert.Throws<ArgumentException>("other", () => simulation.PartitionBetween(leader, client));
+    });
+
+    [Fact]
+    public Task A_replica_whose_power_a_test_cuts_loses_it_in_every_seed() =>
+        Simulation.SweepAsync(10, async simulation =>
+    {
+        SimulatedProcess server = simulation.Cluster(replicas: 1).Process;
+        SimulatedDisk disk = server.Replica!.Disk; // Not null: it is a replica.
+        await simulation.TimeProvider.DelayAsync(Second);
+        string[] unsynced = [.. Enumerable.Range(0, 40).Select(i => $"unsynced{i}")];
+        Array.ForEach(unsynced, name => disk.Create(name).Dispose());
+
+        server.CutPower();
+        await simulation.TimeProvider.DelayAsync(11 * Second);
+
+        Assert.NotEmpty(unsynced.Except(disk.Files.Keys));
+    });
+
     [Fact]
     public Task A_replica_that_is_stopping_is_not_stopped_again() => Simulation.RunAsync(1, async simulation =>
     {

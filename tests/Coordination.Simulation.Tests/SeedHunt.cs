@@ -28,16 +28,26 @@ internal static class SeedHunt
     /// <param name="run">What one seed runs; it throws where it finds something.</param>
     public static void Run(string bug, Action<ulong> run)
     {
-        using IDisposable planted = Plant(bug);
         for (ulong seed = 1; seed <= MostSeeds; seed++)
         {
-            if (Record.Exception(() => run(seed)) is not { } found)
+            if (FindWith(bug, () => run(seed)) is not { } found)
                 continue;
+            run(seed); // Without the bug it must pass.
+            Assert.False(
+                found is NullReferenceException or IndexOutOfRangeException or KeyNotFoundException
+                    or InvalidCastException or ArgumentException,
+                $"No check has found '{bug}': {found}");
             TestLog.Print($"{bug} -> seed {seed}: {found.Message.Split('\n')[0]}");
             return;
         }
 
         Assert.Fail($"{MostSeeds} seeds do not find '{bug}'.");
+    }
+
+    private static Exception? FindWith(string bug, Action run)
+    {
+        using IDisposable planted = Plant(bug);
+        return Record.Exception(run);
     }
 
     // The Raft core refers to no other package, and so has a switch of its own.

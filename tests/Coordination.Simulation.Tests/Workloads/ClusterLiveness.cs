@@ -10,7 +10,7 @@ namespace Coordination.Simulation.Tests.Workloads;
 internal static class ClusterLiveness
 {
     /// <summary>Twenty of the shortest election time-outs.</summary>
-    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan Bound = TimeSpan.FromSeconds(10);
 
     /// <summary>A replacement has two pauses of up to 20 s, two changes of members, and a start.</summary>
     private static readonly TimeSpan LongestRepair = TimeSpan.FromMinutes(2);

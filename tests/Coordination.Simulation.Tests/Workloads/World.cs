@@ -150,7 +150,7 @@ internal static class World
         simulation.StopFaults();
         if (replicas > 0)
             await ClusterLiveness.RequireAsync(simulation, simulation.Ensemble!); // Not null: it was started above.
-        await SettleAsync(simulation, watchers);
+        await SettleAsync(simulation, watchers, isCluster: replicas > 0);
         Check(simulation, watchers, areSessionsEnded, hasPlainHandshakes);
 
         Task WorkAsync(SimulatedProcess process) =>
@@ -232,9 +232,10 @@ internal static class World
 
     // At rest is a world in which all sessions are those of connected clients, and still are a while later. A process
     // that is paused does not know how it stands.
-    private static async Task SettleAsync(Testing.Simulation simulation, SimulatedProcess[] living)
+    private static async Task SettleAsync(Testing.Simulation simulation, SimulatedProcess[] living, bool isCluster)
     {
         TimeSpan latest = simulation.Elapsed + MostSettling;
+        TimeSpan expired = simulation.Elapsed + LongestSession + ClusterLiveness.Bound;
         bool wasAtRest = false;
         while (simulation.Elapsed < latest)
         {
@@ -242,6 +243,8 @@ internal static class World
             // Not null: it was started before anything else.
             bool isAtRest = simulation.Ensemble!.SessionCount == living.Length
                 && living.All(process => !process.IsPaused && process.Client.State == ConnectionState.Connected);
+            if (isCluster && simulation.Elapsed > expired && simulation.Ensemble.SessionCount > living.Length)
+                throw new CheckFailedException("A session without a client has outlived its time-out.");
             if (isAtRest && wasAtRest)
                 return;
             wasAtRest = isAtRest;

@@ -1,3 +1,6 @@
+using System.Net;
+using System.Security.Cryptography.X509Certificates;
+using Coordination.Tests.Transports.Tcp.Tls;
 using Coordination.Transports.Raft;
 
 namespace Coordination.Tests.Transports.Raft;
@@ -7,6 +10,7 @@ public sealed class RaftMemberTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("coordination-members-").FullName;
     private readonly RaftPeer[] _members = LoopbackMembers.Make(5);
+    private PeerTlsOptions? _tls;
 
     private RaftPeer[] Founders => _members[..3];
 
@@ -61,9 +65,14 @@ public sealed class RaftMemberTests : IDisposable
         Assert.Equal("/a", await client.CreateAsync("/a"));
     }
 
-    [Theory, InlineData(false), InlineData(true)]
-    public async Task A_replica_with_an_empty_directory_replaces_the_lost_member_by_itself(bool isOnAnotherMachine)
+    [Theory, InlineData(false, false), InlineData(true, false), InlineData(true, true)]
+    public async Task A_replica_with_an_empty_directory_replaces_the_lost_member_by_itself(
+        bool isOnAnotherMachine, bool isEncrypted)
     {
+        using var authority = new TestAuthority();
+        using X509Certificate2 certificate = authority.Issue("CN=Member", IPAddress.Loopback);
+        if (isEncrypted)
+            _tls = new PeerTlsOptions { Certificate = () => certificate, Authorities = () => authority.Authorities };
         RaftReplica[] replicas = [.. Founders.Select(member => Start(member, Founders))];
         await using (CoordinationClient before = await CoordinationClient.ConnectAsync(replicas[2].Transport))
             await before.CreateAsync("/kept");
@@ -89,6 +98,7 @@ public sealed class RaftMemberTests : IDisposable
             Directory = Path.Combine(_directory, folder ?? $"{member.Id}"),
             Replica = member.Id,
             Peers = members,
-            PeerSecret = "secret",
+            PeerSecret = _tls is null ? "secret" : null,
+            PeerTls = _tls,
         });
 }

@@ -194,6 +194,21 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         return false;
     }
 
+    /// <summary>As <see cref="TryHear"/>, from outside of the gate.</summary>
+    public bool TryHearUngated()
+    {
+        bool isHeard;
+        EnsembleConnection? woken;
+        lock (State.Gate)
+        {
+            isHeard = TryHear();
+            woken = State.TakeWoken();
+        }
+
+        State.Wake(woken);
+        return isHeard;
+    }
+
     public void Dispose()
     {
         EnsembleConnection? woken;

@@ -10,6 +10,7 @@ internal sealed class HeldRequests(ServingState state) : IThreadPoolWorkItem
 {
     private long _since;
     private long _longest;
+    private int _isPosted; // So that a busy gate makes only one thread wait.
 
     /// <summary>Requests that come after this timestamp are held. May be written outside of the gate.</summary>
     public long BeginAt
@@ -42,7 +43,7 @@ internal sealed class HeldRequests(ServingState state) : IThreadPoolWorkItem
     public void Settle(long longest)
     {
         _longest = longest;
-        if (AreHeld)
+        if (AreHeld && Interlocked.Exchange(ref _isPosted, 1) == 0)
             state.Scheduler.PostApart(this);
     }
 
@@ -52,6 +53,7 @@ internal sealed class HeldRequests(ServingState state) : IThreadPoolWorkItem
         EnsembleConnection? woken;
         lock (state.Gate)
         {
+            Volatile.Write(ref _isPosted, 0);
             released = TryEnd() ? state.Connections.ToArray() : [];
             woken = state.TakeWoken();
         }

@@ -41,14 +41,14 @@ internal readonly struct RequestIntake(
         if (sasl is null)
         {
             // There are no accounts: refused, and the connection kept, as ZooKeeper does without a JAAS section.
-            requests.AnswerInTurn(answer with { Code = ErrorCode.AuthFailed });
+            requests.AnswerInTurn(ensemble, answer with { Code = ErrorCode.AuthFailed });
             return;
         }
 
         SaslState state = sasl.Take(token, out byte[] reply);
         if (state == SaslState.Challenged)
         {
-            requests.AnswerInTurn(answer with { Code = ErrorCode.Ok, Body = new SaslResponse(reply) });
+            requests.AnswerInTurn(ensemble, answer with { Code = ErrorCode.Ok, Body = new SaslResponse(reply) });
             return;
         }
 

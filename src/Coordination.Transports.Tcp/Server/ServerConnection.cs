@@ -339,7 +339,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
                 if (_ensemble is null)
                     Greet(frame);
                 else if (length > frame.Length)
-                    _requests.Refuse(_ensemble, RequestRefusal.Of(frame, now));
+                    _requests.AnswerInTurn(_ensemble, RequestRefusal.Of(frame, now));
                 else
                     TakeRequest(_ensemble, frame, now);
                 return 1;
@@ -355,9 +355,9 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
 
         Log.MalformedRequest(_server.Logger, Peer, decoded.OpCode, decoded.Fault);
         _endsWhenAnswered = decoded.Fault == DecodeFault.UnknownOperation; // As in ZooKeeper.
-        WireDialect dialect = _requests.Dialect;
         if (decoded.HasHeader)
-            _requests.Refuse(ensemble, RequestRefusal.Of(decoded, frame, dialect, _server.Limits, ensemble, now));
+            _requests.AnswerInTurn(
+                ensemble, RequestRefusal.Of(decoded, frame, _requests.Dialect, _server.Limits, ensemble, now));
         else
             CloseWhenSent();
         CloseIfAnswered();

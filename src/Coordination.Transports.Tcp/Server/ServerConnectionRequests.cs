@@ -107,16 +107,14 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
         Written = Written.With(OpCode.GetData, sizeof(int) + bytes);
     }
 
-    /// <summary>Refuses a request in its turn. It is a sign of life, as a busy client sends no pings.</summary>
-    public void Refuse(EnsembleConnection ensemble, in PendingAnswer refusal)
+    /// <summary>
+    /// Adds a request that the server answers itself, after all earlier ones. A client takes each answer as proof of
+    /// its session. So the request is a sign of life, and gets no answer if the ensemble has closed the connection.
+    /// </summary>
+    public void AnswerInTurn(EnsembleConnection ensemble, in PendingAnswer request)
     {
-        ensemble.TryProveAlive();
-        AnswerInTurn(refusal);
-    }
-
-    /// <summary>Adds a request that the server answers itself, after all earlier ones.</summary>
-    public void AnswerInTurn(in PendingAnswer request)
-    {
+        if (!ensemble.TryHearUngated())
+            return;
         Expect(request);
         WriteOwn();
     }

@@ -1,7 +1,9 @@
 using Coordination.Raft.Members;
+using Coordination.Raft.Messages;
 using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Testing.Contracts;
+using Coordination.Transports;
 using Coordination.Transports.Raft.Peers;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -127,9 +129,9 @@ public sealed class FrozenReplicaTests
         await world.StopAllAsync();
     });
 
-    /// <summary>The commit of the write waits in the socket, and is the first thing that the follower reads.</summary>
-    [Fact]
-    public Task A_replica_that_has_outslept_its_proof_answers_no_earlier_request() =>
+    /// <summary>The leader's answer waits in the socket, and is the first thing that the follower reads.</summary>
+    [Theory, InlineData(false), InlineData(true)]
+    public Task A_replica_that_has_outslept_its_proof_answers_no_earlier_request(bool isSync) =>
         Simulation.SweepAsync(Seeds, async simulation =>
     {
         var world = new MemberWorld(simulation);
@@ -138,13 +140,42 @@ public sealed class FrozenReplicaTests
         await using BareConnection connection = await ConnectBareAsync(simulation, world, follower);
         world.Network.Sent = (from, _, message) =>
         {
-            if (from == follower && message is PeerMessage.Commands)
+            if (from == follower && message is PeerMessage.Commands or PeerMessage.Core { Message: ReadRequest })
                 world.ProcessOf(follower).Pause(TimeSpan.FromSeconds(5));
         };
 
-        ErrorCode code = (await connection.SendAsync(new SetDataRequest("/", default, -1))).Code;
+        Answer<Response> answer = isSync
+            ? await connection.SendAsync(new SyncRequest("/"))
+            : await connection.SendAsync(new SetDataRequest("/", default, -1));
+
+        Assert.Equal(ErrorCode.ConnectionLoss, answer.Code);
+        await world.StopAllAsync();
+    });
+
+    /// <summary>The new leader proves the replica, but its applier does not reach the new term.</summary>
+    [Fact]
+    public Task Requests_are_held_for_two_election_time_outs_at_most() =>
+        Simulation.SweepAsync(Seeds, async simulation =>
+    {
+        TimeSpan lag = TimeSpan.Zero;
+        var world = new MemberWorld(simulation) { AppliesOn = new DiskQueue(simulation.TimeProvider, () => lag) };
+        await world.StartThreeProcessesAsync();
+        (byte leader, byte follower) = (world.Leader, NextTo(world.Leader));
+        await using BareConnection connection = await ConnectBareAsync(simulation, world, follower);
+        lag = TimeSpan.FromSeconds(5);
+        await world.PassAsync(100);
+        TimeSpan woken = simulation.Elapsed + Sleep;
+
+        world.ProcessOf(follower).Pause(Sleep);
+        await world.PassAsync((int)Sleep.TotalMilliseconds - 10);
+        Task stopped = world.StopAsync(leader);
+        await world.PassAsync(10);
+        ErrorCode code = (await connection.SendAsync(new ExistsRequest("/"))).Code;
 
         Assert.Equal(ErrorCode.ConnectionLoss, code);
+        Assert.InRange((simulation.Elapsed - woken).TotalMilliseconds, 1_000, 1_200);
+        lag = TimeSpan.Zero;
+        await stopped;
         await world.StopAllAsync();
     });
 

@@ -10,24 +10,27 @@ public sealed partial class Simulation
     /// <param name="process">A process with a client, or one of <see cref="SimulatedEnsemble.Replicas"/>.</param>
     /// <param name="requests">Whether to cut what the process sends.</param>
     /// <param name="answers">Whether to cut what the process receives.</param>
+    /// <exception cref="ArgumentException">The process is the only replica of its cluster.</exception>
     public void Partition(SimulatedProcess process, bool requests = true, bool answers = true)
     {
         ArgumentNullException.ThrowIfNull(process);
-        if (process.Replica is { } replica)
-            replica.CutOff(from: null, requests, answers);
+        if (process.Replica is not null)
+            ReplicaOf(process, nameof(process)).CutOff(from: null, requests, answers);
         else
             process.Transport.Partition(requests, answers);
     }
 
     /// <summary>
-    /// Cuts the link between two replicas in both directions, until <see cref="Heal"/> of one of them. Both still reach
+    /// Cuts the link between two replicas in both directions, until <see cref="Heal"/> of the first. Both still reach
     /// the other replicas.
     /// </summary>
-    /// <exception cref="ArgumentException">A process is none of <see cref="SimulatedEnsemble.Replicas"/>.</exception>
+    /// <exception cref="ArgumentException">The processes are not two replicas of a cluster.</exception>
     public void PartitionBetween(SimulatedProcess one, SimulatedProcess other)
     {
         ArgumentNullException.ThrowIfNull(one);
         ArgumentNullException.ThrowIfNull(other);
+        if (one.Replica is not null && one.Replica == other.Replica)
+            throw new ArgumentException($"Both processes are the replica '{one}'.", nameof(other));
         ReplicaOf(one, nameof(one)).CutOff(ReplicaOf(other, nameof(other)).Id, sent: true, received: true);
     }
 
@@ -41,6 +44,8 @@ public sealed partial class Simulation
             process.Transport.Heal();
     }
 
-    private static SimulatedReplica ReplicaOf(SimulatedProcess process, string parameter) => process.Replica
-        ?? throw new ArgumentException($"The process '{process}' is no replica of a cluster.", parameter);
+    private static SimulatedReplica ReplicaOf(SimulatedProcess process, string parameter) =>
+        process.Replica is { HasPeers: true } replica
+            ? replica
+            : throw new ArgumentException($"The process '{process}' is not one of several replicas.", parameter);
 }

@@ -123,10 +123,17 @@ internal sealed class SimulatedCluster : IServers
     {
         Mix = Testing.Faults.None;
         Network.BreakChance = Network.StrayChance = 0;
-        Network.Heal();
         _replacements?.Stop();
         foreach (SimulatedReplica replica in _replicas)
             replica.StopFaults();
+    }
+
+    /// <summary>Cuts the links that any replica has cut, and opens all others.</summary>
+    public void ApplyCuts()
+    {
+        Network.Heal();
+        foreach ((byte from, byte to) in _replicas.SelectMany(static replica => replica.Cuts))
+            Network.Cut(from, to);
     }
 
     /// <summary>Records a command that a replica applies.</summary>

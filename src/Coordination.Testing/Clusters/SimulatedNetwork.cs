@@ -78,9 +78,6 @@ internal sealed class SimulatedNetwork(Simulation simulation)
     /// <summary>Lets the present connection lose all messages unnoticed, as a broken proxy does.</summary>
     public void Swallow(byte from, byte to) => _stations.Find(station => station.Id == from)?.Swallow(to);
 
-    /// <summary>Heals all links of one replica.</summary>
-    public void Heal(byte id) => _cuts.RemoveWhere(cut => cut.From == id || cut.To == id);
-
     public void Heal() => _cuts.Clear();
 
     private TimeSpan Now => simulation.Elapsed;

@@ -13,6 +13,8 @@ namespace Coordination.Testing;
 internal sealed class SimulatedReplica : ITransport
 {
     private const double SlowDiskChance = 0.3;
+    private const double AtOnceChance = 0.44; // Of all failures. The others come at an operation of the disk.
+    private const double OrderlyChance = 0.32; // Of the failures that come at once.
     private static readonly TimeSpan SlowestDisk = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan LongestDowntime = TimeSpan.FromSeconds(10);
 
@@ -22,6 +24,7 @@ internal sealed class SimulatedReplica : ITransport
 
     private readonly SimulatedCluster _cluster;
     private readonly SeededRandom _random;
+    private readonly List<(byte From, byte To)> _cuts = [];
     private int _disks;
     private bool _autoJoin;
     private RunningReplica? _running;
@@ -43,6 +46,12 @@ internal sealed class SimulatedReplica : ITransport
     public ReplicaAudit Audit { get; private set; }
 
     public SimulatedDisk Disk { get; private set; }
+
+    /// <summary>The links that are cut for this replica.</summary>
+    public IReadOnlyList<(byte From, byte To)> Cuts => _cuts;
+
+    /// <summary>Whether there are other replicas.</summary>
+    public bool HasPeers => _cluster.Members.Count > 0;
 
     /// <summary>The address for other replicas.</summary>
     public string Address => _cluster.Members[Id - 1].Address;
@@ -75,8 +84,8 @@ internal sealed class SimulatedReplica : ITransport
     public void FailSoon()
     {
         TimeSpan downtime = _random.NextTime(TimeSpan.Zero, LongestDowntime);
-        bool isAtOnce = _random.Chance(0.44);
-        FaultKind kind = isAtOnce && _random.Chance(0.32) ? FaultKind.RestartReplica
+        bool isAtOnce = _random.Chance(AtOnceChance);
+        FaultKind kind = isAtOnce && _random.Chance(OrderlyChance) ? FaultKind.RestartReplica
             : _random.Chance(0.5) ? FaultKind.CutReplicaPower : FaultKind.CrashReplica;
 
         // A schedule has no faults of disks. It ends the process at once instead.
@@ -141,7 +150,7 @@ internal sealed class SimulatedReplica : ITransport
     /// </summary>
     public void CutOffAtRandom()
     {
-        if (_cluster.Members.Count == 0)
+        if (!HasPeers)
             return;
         int directions = _random.Next(3);
         byte? one = _random.Chance(0.5) ? null : _cluster.Members[_random.Next(_cluster.Members.Count)].Id;
@@ -158,16 +167,19 @@ internal sealed class SimulatedReplica : ITransport
         foreach (RaftPeer other in _cluster.Members.Where(member => from is null || member.Id == from))
         {
             if (sent)
-                _cluster.Network.Cut(Id, other.Id);
+                _cuts.Add((Id, other.Id));
             if (received)
-                _cluster.Network.Cut(other.Id, Id);
+                _cuts.Add((other.Id, Id));
         }
+
+        _cluster.ApplyCuts();
     }
 
-    /// <summary>Ends all cuts of its links.</summary>
+    /// <summary>Ends its own <see cref="Cuts"/>. A link stays cut if the other replica has cut it too.</summary>
     public void Heal()
     {
-        _cluster.Network.Heal(Id);
+        _cuts.Clear();
+        _cluster.ApplyCuts();
         _cut?.Until = _cluster.Simulation.Elapsed;
         _cut = null;
     }

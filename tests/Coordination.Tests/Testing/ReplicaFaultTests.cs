@@ -110,10 +110,31 @@ public sealed class ReplicaFaultTests
         Assert.Same(leader, cluster.Process);
         Assert.False(cluster.IsServing);
 
-        simulation.Heal(follower);
+        simulation.Heal(leader);
         await simulation.TimeProvider.DelayAsync(5 * Second);
         Assert.True(cluster.IsServing);
         Assert.Throws<ArgumentException>("other", () => simulation.PartitionBetween(leader, client));
+        Assert.Throws<ArgumentException>("other", () => simulation.PartitionBetween(leader, leader));
+    });
+
+    [Fact]
+    public Task Healing_one_replica_leaves_another_cut_off() => Simulation.RunAsync(1, async simulation =>
+    {
+        SimulatedEnsemble cluster = simulation.Cluster();
+        await simulation.TimeProvider.DelayAsync(5 * Second);
+        simulation.Partition(cluster.Replicas.First(replica => replica != cluster.Process));
+
+        simulation.Heal(cluster.Process);
+        await simulation.TimeProvider.DelayAsync(5 * Second);
+
+        Assert.False(cluster.IsServing);
+    });
+
+    [Fact]
+    public Task A_single_replica_has_no_links_to_cut() => Simulation.RunAsync(1, simulation =>
+    {
+        Assert.Throws<ArgumentException>("process", () => simulation.Partition(simulation.Cluster(1).Process));
+        return Task.CompletedTask;
     });
 
     [Fact]

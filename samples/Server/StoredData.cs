@@ -71,7 +71,8 @@ internal sealed class StoredData
     private static Zxid Save(RaftReplica replica, Stream file) =>
         replica.BackupAsync(file).AsTask().GetAwaiter().GetResult();
 
-    // The disk is full, or the replica does not serve. The server goes on, or reports its own failure.
+    // The disk is full, or the replica does not serve. The server goes on, or reports its own failure. .NET
+    // reports a file that is too large for its file system as an argument out of range.
     private static bool IsOrdinary(Exception error) =>
-        error is IOException or UnauthorizedAccessException or InvalidOperationException;
+        error is IOException or UnauthorizedAccessException or InvalidOperationException or ArgumentOutOfRangeException;
 }

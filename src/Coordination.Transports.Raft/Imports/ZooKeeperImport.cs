@@ -27,9 +27,11 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
     {
         string data = VersionOf(dataDirectory);
         string logs = VersionOf(logDirectory ?? dataDirectory);
+        string reading = data;
         try
         {
             ImportedTree tree = ReadSnapshot(data);
+            reading = logs;
             long snapshot = _zxid;
             string[] paths = List(logs, LogPrefix);
             if (paths.Length == 0 && (logDirectory is null || Path.GetRelativePath(data, logs) != "."))
@@ -49,7 +51,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
         }
         catch (Exception error) when (error is UnauthorizedAccessException or (IOException and not StorageException))
         {
-            throw DiskError.Translate(error, data, "read");
+            throw DiskError.Translate(error, reading, "read");
         }
     }
 
@@ -71,23 +73,25 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
 
     private ImportedTree ReadSnapshot(string directory)
     {
-        StorageException? fault = null;
+        List<(string Path, StorageException Fault)> skipped = [];
         foreach (string path in List(directory, SnapshotPrefix).Reverse())
         {
             try
             {
                 ImportedTree tree = ZooKeeperSnapshot.Read(path);
                 _zxid = ZxidOf(path);
+                skipped.ForEach(newer => Log.SnapshotLeftOut(logger, newer.Path, newer.Fault.Message));
                 return tree;
             }
             catch (StorageException error)
             {
-                Log.SnapshotLeftOut(logger, path, error.Message);
-                fault ??= error;
+                skipped.Add((path, error));
             }
         }
 
-        throw fault ?? new StorageException(StorageFault.Foreign, $"{directory} has no ZooKeeper snapshot.");
+        throw skipped is [var newest, ..]
+            ? newest.Fault
+            : new StorageException(StorageFault.Foreign, $"{directory} has no ZooKeeper snapshot.");
     }
 
     private void ReadLog(ImportedTree tree, string path, long snapshot, bool isLast)

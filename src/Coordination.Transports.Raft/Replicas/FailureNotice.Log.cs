@@ -11,13 +11,17 @@ internal sealed partial class FailureNotice
         public static void Failed(ILogger logger, Exception failure, string directory) => Failed(
             logger, failure is StorageException ? null : failure, directory, AdviceFor(failure), failure.Message);
 
-        private static string AdviceFor(Exception failure) => (failure as StorageException)?.Fault switch
+        private static string AdviceFor(Exception failure) => (failure as StorageException) switch
         {
-            StorageFault.Full => "Make room on the disk, then start it again.",
-            StorageFault.Failed => "Check the disk, then start it again.",
-            StorageFault.TooNew => "Start it with the version of the other replicas.",
-            StorageFault.Foreign => "Correct its options or its directory, then start it again.",
-            StorageFault.Damaged => "Check the disk and the memory before you start it again.",
+            { LacksHandles: true } => "Raise the limit of open files, then start it again.",
+            { InnerException: UnauthorizedAccessException } => "Check the rights of its files, then start it again.",
+            { Fault: StorageFault.Full } => "Make room on the disk, then start it again.",
+            { Fault: StorageFault.Failed } => "Check the disk, then start it again.",
+            { Fault: StorageFault.TooNew } => "Start it with the version of the other replicas.",
+            { Fault: StorageFault.Foreign } => "Correct its options or its directory, then start it again.",
+            { Fault: StorageFault.Damaged } => "Check the disk and the memory before you start it again.",
+            { Fault: StorageFault.Diverged } =>
+                "Check the memory, keep the directory for a report, and replace the member.",
             _ => "Start it again.",
         };
 

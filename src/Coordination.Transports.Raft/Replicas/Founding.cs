@@ -143,9 +143,11 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
         Membership? founders = null;
         lock (_gate)
         {
-            if (_isOver || _hasCluster || !IsFounder(other) || !IsFounder(_own))
+            if (_isOver || _hasCluster || !IsFounder(other))
                 return; // It may be added later.
             _incarnations[other.ReplicaId] = other.Incarnation;
+            if (!IsFounder(_own))
+                return;
             _isOver = greeting.Seeds != _greeting.Seeds;
             if (!_isOver && _incarnations.Count < _seeds.Count)
                 return;

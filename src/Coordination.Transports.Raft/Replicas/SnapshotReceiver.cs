@@ -36,8 +36,8 @@ internal sealed partial class SnapshotReceiver(
     }
 
     /// <summary>
-    /// Forgets a checked snapshot that is not newer than an index. Nobody takes one whose entries the log had. Any
-    /// thread may call this.
+    /// Forgets a checked snapshot that is not newer than an index. It is never installed if the log already had its
+    /// entries. Any thread may call this.
     /// </summary>
     public void ForgetCheckedUpTo(long index)
     {

@@ -96,7 +96,7 @@ internal sealed partial class StateDigests(CoordinationEnsemble ensemble, byte s
         _comparisons.Remove(index);
         if (digest == comparison.Own)
             return;
-        throw new StorageException(StorageFault.Damaged,
+        throw new StorageException(StorageFault.Diverged,
             $"The state of this replica differs at entry {index} from that of the replicas {string.Join(", ", same)}, "
             + "which are the majority, although all have applied the same entries. The cause is bad memory or a bug.");
     }

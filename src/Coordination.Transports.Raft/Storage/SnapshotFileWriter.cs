@@ -73,8 +73,15 @@ internal sealed class SnapshotFileWriter(
     public void Dispose()
     {
         _file.Dispose();
-        if (!_isCommitted)
-            storage.Delete(unfinishedName);
+        try
+        {
+            if (!_isCommitted)
+                storage.Delete(unfinishedName);
+        }
+        catch (StorageException)
+        {
+            // This would hide the error that has ended the writing. The next start deletes the file.
+        }
     }
 
     private void Sync()

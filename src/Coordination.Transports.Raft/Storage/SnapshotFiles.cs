@@ -55,10 +55,10 @@ internal sealed class SnapshotFiles(IStorage storage)
     /// </summary>
     /// <param name="log">The recovered log.</param>
     /// <param name="tryLoad">Tries to load one snapshot.</param>
-    /// <param name="leftOut">Called for each snapshot that could not be used, with a sentence about its fault.</param>
+    /// <param name="leftOut">Called with the fault of each snapshot that the start can do without.</param>
     public LogPosition Load(RecoveredLog log, Loader tryLoad, Action<string>? leftOut = null)
     {
-        string? first = null;
+        List<string> faults = [];
         List<LogPosition> damaged = [];
         LogPosition loaded = default;
         foreach (LogPosition position in List().Where(log.Holds))
@@ -72,19 +72,19 @@ internal sealed class SnapshotFiles(IStorage storage)
             PassOver(position);
             if (isDamaged)
                 damaged.Add(position);
-            first ??= fault;
-            leftOut?.Invoke(fault);
+            faults.Add(fault);
         }
 
         if (loaded.Index > 0 || log.Start.Index == 0)
         {
+            faults.ForEach(fault => leftOut?.Invoke(fault));
             damaged.ForEach(SetAside);
             return loaded;
         }
 
         throw new StorageException(StorageFault.Damaged,
             $"{storage.Locate(Directory)} holds no complete snapshot, and the log begins after that of entry "
-            + $"{log.Start.Index}. {first}".TrimEnd());
+            + $"{log.Start.Index}. {string.Join(' ', faults)}".TrimEnd());
     }
 
     /// <summary>Returns a sentence with the file of a snapshot and its fault.</summary>

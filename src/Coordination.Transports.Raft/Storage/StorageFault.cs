@@ -23,4 +23,7 @@ internal enum StorageFault
 
     /// <summary>A later version wrote the data, in a format that this version cannot read.</summary>
     TooNew,
+
+    /// <summary>The tree differs from that of the other replicas. The snapshots may have that tree too.</summary>
+    Diverged,
 }

@@ -108,8 +108,8 @@ internal sealed class FaultyDisk
     /// <summary>From now on there is no room for anything, or there is some again.</summary>
     public void SetFull(bool isFull) => Set("full", isFull);
 
-    /// <summary>From now on the file system refuses all writes, or takes them again.</summary>
-    public void SetReadOnly(bool isReadOnly) => Set("read-only", isReadOnly);
+    /// <summary>From now on all writes fail with an errno that <c>faulty_disk.c</c> lists.</summary>
+    public void FailWrites(int errno) => Set($"error-{errno}", isThere: true);
 
     /// <summary>From now on every sync fails, or none does.</summary>
     public void SetFailing(bool isFailing) => Set("failing", isFailing);

@@ -23,16 +23,21 @@ public sealed class ServerDiskTests : IDisposable
         await Assert.ThrowsAnyAsync<CoordinationException>(() => writing);
     });
 
-    [Fact]
-    public Task A_file_system_that_becomes_read_only_ends_the_server_with_status_1() =>
+    [Theory]
+    [InlineData(5, "Input/output error")]
+    [InlineData(27, "the file would be too large")]
+    [InlineData(30, "the file system is read-only")]
+    [InlineData(122, "the disk quota is used up")]
+    public Task A_failed_write_ends_the_server_with_status_1_and_names_its_file(int errno, string reason) =>
         RunAsync(async (server, client) =>
     {
-        server.Disk.SetReadOnly(true);
+        server.Disk.FailWrites(errno);
         Task writing = client.CreateAsync("/unwritten").AsTask();
 
         Assert.Equal(1, await server.WaitForExitAsync());
         await server.WaitForLineAsync("1.log could not be written at offset ");
-        await server.WaitForLineAsync(": the file system is read-only.");
+        await server.WaitForLineAsync($": {reason}.");
+        Assert.DoesNotContain("log/next", server.Errors, StringComparison.Ordinal);
         await client.DisposeAsync();
         await Assert.ThrowsAnyAsync<CoordinationException>(() => writing);
     });

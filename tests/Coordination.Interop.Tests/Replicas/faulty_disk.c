@@ -2,8 +2,8 @@
  * Stands between a process and its disk (LD_PRELOAD). Of every write below FAULTY_DISK_ROOT that no sync has covered
  * yet it keeps what stood there before, below FAULTY_DISK_KEPT: a test that kills the process can undo such writes, as
  * the loss of power does. While the file "full" is there, writes find no room; while "failing" is there, syncs fail;
- * while "hanging" is there, they wait, and the first one creates "hung". While "read-only" is there, writes fail as on
- * such a file system. A directory that was synced gets the link INODE.synced.
+ * while "hanging" is there, they wait, and the first one creates "hung". While "error-N" is there, writes fail with
+ * that one of write_errors. A directory that was synced gets the link INODE.synced.
  *
  * A file is kept as INODE.file, a second name of it, and INODE.undo: for each write its offset, its length, the length
  * of the file before it and the number of bytes that follow, as 64-bit numbers, and the bytes that it replaced.
@@ -21,6 +21,8 @@
 #include <unistd.h>
 
 static pthread_mutex_t gate = PTHREAD_MUTEX_INITIALIZER;
+
+static const int write_errors[] = { EIO, EFBIG, EROFS, EDQUOT, 0 };
 
 static void *real(const char *name) { return dlsym(RTLD_NEXT, name); }
 
@@ -86,9 +88,13 @@ static ssize_t write_at(int file, const void *bytes, size_t count, off_t offset,
         errno = ENOSPC;
         return -1;
     }
-    if (is_there("read-only")) {
-        errno = EROFS;
-        return -1;
+    char flag[32];
+    for (const int *error = write_errors; *error != 0; error++) {
+        snprintf(flag, sizeof flag, "error-%d", *error);
+        if (is_there(flag)) {
+            errno = *error;
+            return -1;
+        }
     }
     pthread_mutex_lock(&gate);
     keep(file, &state, count, offset);

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>Converts errors of the operating system to a <see cref="StorageException"/>.</summary>
@@ -28,6 +30,16 @@ internal static class DiskError
     public static StorageException Translate(Exception error, string path, string done) =>
         Of(error.HResult, error.Message, path, done, error);
 
+    /// <summary>
+    /// As <see cref="Translate"/>, for a file that may have been renamed. On Unix the text of .NET has its first name.
+    /// </summary>
+    public static StorageException TranslateForOpenFile(Exception error, string path, string done) => error switch
+    {
+        ArgumentOutOfRangeException => Of(0, "the file would be too large", path, done, error), // So .NET tells EFBIG.
+        { HResult: > 0 and var code } => Of(code, Marshal.GetPInvokeErrorMessage(code), path, done, error),
+        _ => Translate(error, path, done),
+    };
+
     /// <param name="code">An errno, or an HRESULT on Windows.</param>
     /// <param name="reason">The text for the code.</param>
     /// <param name="path">The file.</param>
@@ -41,6 +53,7 @@ internal static class DiskError
         string message = fault switch
         {
             StorageFault.InUse => $"{path} is in use by another replica, in this process or another.",
+            StorageFault.Full when code == QuotaExceeded => $"{path} could not be {done}: the disk quota is used up.",
             StorageFault.Full => $"{path} could not be {done}: the disk is full.",
             _ when code == ReadOnly => $"{path} could not be {done}: the file system is read-only.",
             _ => $"{path} could not be {done}: {reason.TrimEnd('.')}.",

@@ -5,7 +5,20 @@ namespace Coordination.Transports.Raft.Storage;
 /// <summary>An open file. It is written by pwrite, because a memory map would hide errors and their order.</summary>
 internal sealed class DiskFile(SafeFileHandle handle, string path, SpareFiles spares) : IStorageFile
 {
-    public long Length => RandomAccess.GetLength(handle);
+    public long Length
+    {
+        get
+        {
+            try
+            {
+                return RandomAccess.GetLength(handle);
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            {
+                throw DiskError.TranslateForOpenFile(error, path, "measured");
+            }
+        }
+    }
 
     public void OnRenamed(string location) => path = location;
 
@@ -24,7 +37,7 @@ internal sealed class DiskFile(SafeFileHandle handle, string path, SpareFiles sp
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw DiskError.Translate(error, path, $"read at offset {offset + total}");
+            throw DiskError.TranslateForOpenFile(error, path, $"read at offset {offset + total}");
         }
 
         return total;
@@ -45,14 +58,15 @@ internal sealed class DiskFile(SafeFileHandle handle, string path, SpareFiles sp
 
     public void Truncate(long length)
     {
+        if (Length <= length)
+            return;
         try
         {
-            if (Length > length)
-                RandomAccess.SetLength(handle, length);
+            RandomAccess.SetLength(handle, length);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw DiskError.Translate(error, path, $"shortened to {length} bytes");
+            throw DiskError.TranslateForOpenFile(error, path, $"shortened to {length} bytes");
         }
     }
 
@@ -69,7 +83,7 @@ internal sealed class DiskFile(SafeFileHandle handle, string path, SpareFiles sp
         }
         catch (Exception error) when (error is IOException and not StorageException)
         {
-            throw DiskError.Translate(error, path, "synced");
+            throw DiskError.TranslateForOpenFile(error, path, "synced");
         }
     }
 
@@ -81,9 +95,10 @@ internal sealed class DiskFile(SafeFileHandle handle, string path, SpareFiles sp
         {
             RandomAccess.Write(handle, bytes, offset);
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (Exception error)
+            when (error is IOException or UnauthorizedAccessException or ArgumentOutOfRangeException)
         {
-            throw DiskError.Translate(error, path, $"written at offset {offset}");
+            throw DiskError.TranslateForOpenFile(error, path, $"written at offset {offset}");
         }
     }
 }

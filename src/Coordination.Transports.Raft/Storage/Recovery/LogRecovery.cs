@@ -107,10 +107,13 @@ internal sealed class LogRecovery
     private TailVerdict Judge(SegmentScan segment, bool hasLaterSegment)
     {
         TailVerdict verdict = segment.Judge(_durableBatch, hasLaterSegment);
-        return verdict != TailVerdict.Damaged
-            ? verdict
-            : throw new StorageException(StorageFault.Damaged,
-                $"{segment.Path} is damaged at offset {segment.End}: batch {segment.LastBatch + 1} was durable, "
+        if (verdict != TailVerdict.Damaged)
+            return verdict;
+        long batch = segment.LastBatch + 1;
+        throw new StorageException(StorageFault.Damaged, segment.IsEnded
+            ? $"{_storage.Locate(SegmentName.Of(batch))} is missing: batch {batch} was durable, and {segment.Path} "
+                + $"ends before it, at offset {segment.End}."
+            : $"{segment.Path} is damaged at offset {segment.End}: batch {batch} was durable, "
                 + "but is not valid any more.");
     }
 }

@@ -46,6 +46,20 @@ public sealed class DiscoveryTests
     });
 
     [Fact]
+    public Task A_replica_that_is_no_founder_names_only_the_missing_one() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { Registry = (_, _) => Answer(1, 2, 3, 4) };
+        Start(world, 1, 2, 4);
+
+        await world.PassAsync(15_000);
+
+        Assert.StartsWith(
+            "Replica 4 waits for replicas 3:",
+            Assert.Single(world.LogOf(4).Lines, line => line.Id == EventIds.MembersMissing).Text);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task A_restart_needs_no_answer() => Simulation.RunAsync(1, async simulation =>
     {
         var world = new MemberWorld(simulation) { Registry = (_, _) => Answer(1, 2, 3) };

@@ -26,6 +26,7 @@ public sealed class StateDigestTests
 
         Assert.Equal([bad], FailedOf(world));
         Assert.Contains("which are the majority", world.Replicas[bad].Ensemble.Failure?.Message);
+        Assert.Contains(world.LogOf(bad).Lines, line => line.Text.Contains("replace the member"));
         await world.StopAllAsync();
     });
 

@@ -134,6 +134,18 @@ public sealed class DamageTests
     }
 
     [Fact]
+    public void A_newest_segment_that_is_missing_is_named()
+    {
+        SimulatedDisk disk = Fill(SegmentBytes, writes: 12, entryBytes: 400);
+        string name = Newest(disk);
+        disk.Delete(name);
+
+        StorageException error = Assert.Throws<StorageException>(() => Open(disk));
+
+        Assert.StartsWith($"disk:{name} is missing: batch ", error.Message);
+    }
+
+    [Fact]
     public void A_refused_directory_stays_as_it_is()
     {
         SimulatedDisk disk = Fill(SegmentBytes, writes: 12, entryBytes: 400);

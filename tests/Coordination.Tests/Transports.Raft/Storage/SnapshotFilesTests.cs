@@ -159,7 +159,8 @@ public sealed class SnapshotFilesTests
     {
         (SnapshotFiles files, RecoveredLog log) = Fill(Three, Six);
 
-        StorageException error = Assert.Throws<StorageException>(() => files.Load(log, (_, _) => "no"));
+        StorageException error = Assert.Throws<StorageException>(
+            () => files.Load(log, (_, _) => "no", leftOut: fault => Assert.Fail($"No start does without: {fault}")));
 
         Assert.Equal(StorageFault.Damaged, error.Fault);
     }

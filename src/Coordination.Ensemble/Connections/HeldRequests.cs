@@ -1,5 +1,3 @@
-using Coordination.Work;
-
 namespace Coordination.Ensemble.Connections;
 
 /// <summary>

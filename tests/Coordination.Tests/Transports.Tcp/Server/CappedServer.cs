@@ -11,6 +11,7 @@ public sealed class CappedServer : IAsyncLifetime
     private const string Cap = "DOTNET_GCHeapHardLimit=0x8000000"; // 128 MiB, in hexadecimal as .NET wants it.
 
     private Process? _process;
+    private Task<string> _errors = Task.FromResult("");
 
     public IPEndPoint EndPoint { get; private set; } = new(IPAddress.None, 0);
 
@@ -18,6 +19,7 @@ public sealed class CappedServer : IAsyncLifetime
     {
         _process = SampleRun.StartInForeground(
             "Server", Cap, "--client-port", "0", "--max-connections-per-address", "0");
+        _errors = _process.StandardError.ReadToEndAsync();
         string ready = await _process.StandardOutput.ReadLineAsync() ?? "";
         EndPoint = IPEndPoint.Parse(ready["ready ".Length..]);
         await using RawClient client = await RawClient.OpenAsync(EndPoint);
@@ -35,10 +37,12 @@ public sealed class CappedServer : IAsyncLifetime
         Assert.Equal(ErrorCode.Ok, (await honest.ReadHeaderAsync()).Code);
     }
 
-    public ValueTask DisposeAsync()
+    /// <summary>Ends the server. A lack of memory only closes a connection, so its log has to show it.</summary>
+    public async ValueTask DisposeAsync()
     {
         _process?.Kill();
+        string errors = await _errors;
         _process?.Dispose();
-        return ValueTask.CompletedTask;
+        Assert.False(errors.Contains(nameof(OutOfMemoryException), StringComparison.Ordinal), errors);
     }
 }

@@ -7,12 +7,21 @@ using Coordination.Transports.Tcp.Server;
 
 namespace Coordination.Tests.Transports.Tcp.Server;
 
-/// <summary>Clients that go to the limits of a server with little memory: it goes on serving others.</summary>
-public sealed class MemoryCapTests(CappedServer server) : IClassFixture<CappedServer>
+/// <summary>
+/// Clients that go to the limits of a server with little memory: it goes on serving others. Each test has a server of
+/// its own. Otherwise the log of changes and the pools that earlier tests have filled would decide how much is left.
+/// </summary>
+public sealed class MemoryCapTests : IAsyncLifetime
 {
     private const int Greedy = 8;
     private const int LongestTimeoutMs = 40_000;
     private const int LongestFrame = 0xfffff;
+
+    private readonly CappedServer _server = new();
+
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
+
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Clients_that_ask_for_all_they_may_and_read_nothing()
@@ -25,7 +34,7 @@ public sealed class MemoryCapTests(CappedServer server) : IClassFixture<CappedSe
         await OverloadAsync(new GetChildrenRequest("/many"), requests: 1_000);
         await OverloadAsync(Reads(new GetDataRequest("/large")), requests: 1);
 
-        await server.AssertServesAsync();
+        await _server.AssertServesAsync();
     }
 
     [Fact]
@@ -39,7 +48,7 @@ public sealed class MemoryCapTests(CappedServer server) : IClassFixture<CappedSe
         await OverloadAsync(new GetChildrenRequest("/long"), requests: 1_000);
         await OverloadAsync(Reads(new GetChildrenRequest("/long")), requests: 10);
 
-        await server.AssertServesAsync();
+        await _server.AssertServesAsync();
     }
 
     [Fact]
@@ -56,7 +65,7 @@ public sealed class MemoryCapTests(CappedServer server) : IClassFixture<CappedSe
                 Assert.Equal(ErrorCode.Ok, (await client.ReadHeaderAsync()).Code);
         }
 
-        await server.AssertServesAsync();
+        await _server.AssertServesAsync();
         await CloseAsync(clients);
     }
 
@@ -65,7 +74,7 @@ public sealed class MemoryCapTests(CappedServer server) : IClassFixture<CappedSe
     {
         const int Changes = 1_000;
         string path = "/" + new string('e', 50_000);
-        await using RawClient writer = await RawClient.OpenAsync(server.EndPoint);
+        await using RawClient writer = await RawClient.OpenAsync(_server.EndPoint);
         await writer.RequestAsync(1, new CreateRequest(path, default, Acl.Open, CreateMode.Persistent));
         await writer.ReadHeaderAsync();
         List<RawClient> clients = await OpenAsync();
@@ -84,7 +93,7 @@ public sealed class MemoryCapTests(CappedServer server) : IClassFixture<CappedSe
         // If a delivery gets its thread late, the client is cut off before another event is sent.
         foreach (RawClient client in clients)
             Assert.InRange((await client.ReadToEndAsync()).Length, 0, Changes * path.Length);
-        await server.AssertServesAsync();
+        await _server.AssertServesAsync();
         await CloseAsync(clients);
 
         async Task ChangeAsync()
@@ -103,7 +112,7 @@ public sealed class MemoryCapTests(CappedServer server) : IClassFixture<CappedSe
         foreach (RawClient client in clients)
             await client.SendAsync(begun);
 
-        await server.AssertServesAsync();
+        await _server.AssertServesAsync();
         await CloseAsync(clients);
     }
 
@@ -115,11 +124,11 @@ public sealed class MemoryCapTests(CappedServer server) : IClassFixture<CappedSe
         BinaryPrimitives.WriteInt32BigEndian(begun, begun.Length);
         var silent = new List<RawClient>();
         for (int i = 0; i < Sockets; i++)
-            silent.Add(await RawClient.DialAsync(server.EndPoint));
+            silent.Add(await RawClient.DialAsync(_server.EndPoint));
         foreach (RawClient client in silent)
             await client.SendAsync(begun);
 
-        await server.AssertServesAsync();
+        await _server.AssertServesAsync();
         await CloseAsync(silent);
     }
 
@@ -135,13 +144,13 @@ public sealed class MemoryCapTests(CappedServer server) : IClassFixture<CappedSe
     {
         var clients = new List<RawClient>();
         for (int i = 0; i < Greedy; i++)
-            clients.Add(await RawClient.OpenAsync(server.EndPoint, LongestTimeoutMs));
+            clients.Add(await RawClient.OpenAsync(_server.EndPoint, LongestTimeoutMs));
         return clients;
     }
 
     private async Task CreateAsync(string parent, string[] names)
     {
-        await using RawClient client = await RawClient.OpenAsync(server.EndPoint);
+        await using RawClient client = await RawClient.OpenAsync(_server.EndPoint);
         IEnumerable<string> paths = [parent, .. names.Select(name => $"{parent}/{name}")];
         await client.RequestAsync(1, new MultiRequest([.. paths.Select(path =>
             (IRequest)new CreateRequest(path, default, Acl.Open, CreateMode.Persistent))]));

@@ -48,7 +48,7 @@ internal sealed class StreamCompleteness
         for (int i = 1; i < _stream.Events.Count; i++)
             Take(_stream.Events[i], _stream.HappenedBefore[i]);
         while (_next < _expected.Count && _expected[_next].Zxid <= told)
-            Skip(_expected[_next++], "never came");
+            Skip(_expected[_next++], before: null);
     }
 
     private void Take(WatchEvent seen, Zxid happenedBefore)
@@ -65,7 +65,7 @@ internal sealed class StreamCompleteness
                 return;
             case WatchEventType.Progress:
                 while (_next < _expected.Count && _expected[_next].Zxid <= seen.Zxid)
-                    Skip(_expected[_next++], $"is missing before {seen}");
+                    Skip(_expected[_next++], seen);
                 return;
             case var _ when seen.Coalesced:
                 _coalesced.Add((seen, happenedBefore));
@@ -82,15 +82,17 @@ internal sealed class StreamCompleteness
         if (at == _expected.Count)
             throw Broken($"yields {seen}, which did not happen, or was yielded before");
         while (_next < at)
-            Skip(_expected[_next++], $"is missing before {seen}");
+            Skip(_expected[_next++], seen);
         _next++;
     }
 
-    private void Skip(WatchEvent missing, string how)
+    private void Skip(WatchEvent missing, WatchEvent? before)
     {
         if (!IsShown(missing) && !_coalesced.Exists(coalesced => StandsFor(coalesced.Told, missing)
             && missing.Zxid <= coalesced.HappenedBefore))
-            throw Broken($"has a silent gap: {missing} {how}");
+            throw Broken($"has a silent gap: {missing} {How(before)}");
+
+        static string How(WatchEvent? before) => before is null ? "never came" : $"is missing before {before}";
     }
 
     // A coalescing event tells the reader to read again. That read sees every change up to then, also those after the

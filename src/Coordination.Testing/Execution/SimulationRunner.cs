@@ -38,6 +38,9 @@ internal sealed class SimulationRunner
             isOfSweep ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously);
     }
 
+    // A test that allows its items more time expects a slow machine.
+    private TimeSpan Farewell => TimeSpan.FromSeconds(Math.Clamp(_options.RealTimeLimit.TotalSeconds / 60, 1, 60));
+
     /// <summary>Runs a seed, and throws its failure.</summary>
     /// <exception cref="SimulationFailedException">The run failed.</exception>
     public static async Task<SimulationReport> RunOrThrowAsync(
@@ -92,7 +95,7 @@ internal sealed class SimulationRunner
         {
             IsEmpty = _simulation?.Check.IsEmpty == true,
         };
-        _threads.End();
+        _threads.End(Farewell);
         Running.End();
         _last = Thread.CurrentThread;
         ThreadRelay.Tell(() => _result.TrySetResult(outcome));

@@ -12,8 +12,6 @@ internal sealed class ThreadRelay(string name, Action runItems)
     /// <summary>The number of warnings to code that outlives its run, before its thread is abandoned.</summary>
     private const int MostWarnings = 100;
 
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(1);
-
     /// <summary>The run that the calling thread takes up when it has left its own; null if there is none.</summary>
     [ThreadStatic]
     private static ThreadRelay? _next;
@@ -98,14 +96,15 @@ internal sealed class ThreadRelay(string name, Action runItems)
     /// Ends the run. One after the other, all other threads leave their items, so that no code of this run is still
     /// running when its end is reported.
     /// </summary>
-    public void End()
+    /// <param name="farewell">The real time that each thread gets for this.</param>
+    public void End(TimeSpan farewell)
     {
         _isOver = true;
         _running = null;
         foreach (Turn turn in (Turn[])[.. _idle, .. _inItems])
         {
             turn.Give();
-            turn.Thread.Join(Farewell); // A thread that does not end in time is abandoned.
+            turn.Thread.Join(farewell); // A thread that does not end in time is abandoned.
         }
     }
 
@@ -147,14 +146,15 @@ internal sealed class ThreadRelay(string name, Action runItems)
         return new OperationCanceledException("The simulation has ended.");
     }
 
-    /// <summary>One thread's wait for its turn.</summary>
+    /// <summary>One wait of a thread for its turn.</summary>
     internal sealed class Turn
     {
-        private readonly SemaphoreSlim _given = new(0);
+        // It does not spin: in a sweep, other runs need the other cores.
+        private readonly ManualResetEventSlim _given = new(initialState: false, spinCount: 0);
 
         public Thread Thread { get; } = Thread.CurrentThread;
 
-        public void Give() => _given.Release();
+        public void Give() => _given.Set();
 
         public void Await() => _given.Wait();
     }

@@ -75,9 +75,12 @@ internal static class Watcher
         {
             try
             {
-                await foreach (
-                    WatchEvent change in process.Client.WatchAsync(path, options, cancellationToken))
-                    Assert.True(change.Path.IsAtOrBelow(path), $"The stream of '{path}' yields {change}.");
+                await foreach (WatchEvent change in process.Client.WatchAsync(path, options, cancellationToken))
+                {
+                    if (!change.Path.IsAtOrBelow(path))
+                        Assert.Fail($"The stream of '{path}' yields {change}.");
+                }
+
                 return true;
             }
             catch (RequestRejectedException refused) when (refused.Code == ErrorCode.ThrottledOp)

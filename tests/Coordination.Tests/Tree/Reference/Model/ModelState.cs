@@ -43,7 +43,14 @@ internal sealed class ModelState
     public List<string> DescendantsOf(string path)
     {
         string above = path == "/" ? path : path + "/";
-        return _znodes.Keys.Where(key => key != path && key.StartsWith(above, StringComparison.Ordinal)).ToList();
+        var descendants = new List<string>();
+        foreach (string key in _znodes.Keys)
+        {
+            if (key.Length > above.Length && key.StartsWith(above, StringComparison.Ordinal))
+                descendants.Add(key);
+        }
+
+        return descendants;
     }
 
     /// <summary>

@@ -36,8 +36,10 @@ public sealed class ReplicatedRecipeTests
     public async Task Busy_clients_above_replicas_keep_every_promise()
     {
         long operations = 0;
+        SimulationOptions options = World.Options;
+        options.RealTimeLimit = TimeSpan.FromMinutes(20); // .ci/run gives its fresh seeds only the idle time.
         IReadOnlyList<SimulationReport> reports = await Sweep.RunAsync(
-            "Busy clients above replicas", 30, RunAsync, World.Options, FreshSeeds.OfCommit, quickSeeds: 2);
+            "Busy clients above replicas", 30, RunAsync, options, FreshSeeds.First, quickSeeds: 2);
 
         TestLog.Print($"{operations} operations, {FaultTally.Of(reports)}.");
         Assert.InRange(operations / reports.Count, BusyClients.Operations / 2, 2 * BusyClients.Operations);

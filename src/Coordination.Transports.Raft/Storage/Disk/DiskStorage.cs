@@ -16,6 +16,9 @@ internal sealed class DiskStorage(string root) : IStorage
 
     public SpareFiles Spares { get; init; } = new(Path.GetFullPath(root));
 
+    /// <summary>The scheduler that frees the room of deleted files.</summary>
+    public IWorkScheduler Background { get; init; } = WorkScheduler.ThreadPool;
+
     public static SafeFileHandle OpenHandle(string path, FileMode mode) =>
         File.OpenHandle(path, mode, FileAccess.ReadWrite, Shared);
 
@@ -77,7 +80,8 @@ internal sealed class DiskStorage(string root) : IStorage
         return true;
     });
 
-    // The system frees a deleted file when its last handle is closed.
+    // The system frees a deleted file when its last handle is closed. A tree of several GiB gives up hundreds of
+    // segments at once, so those without a handle are only renamed here.
     public void DeleteWithoutWaiting(List<string> names)
     {
         List<SafeFileHandle> held = [];
@@ -86,6 +90,8 @@ internal sealed class DiskStorage(string root) : IStorage
         {
             foreach (string name in names)
             {
+                if (held.Count == MostHeld && SpareFiles.TrySetAside(Locate(name)))
+                    continue;
                 SafeFileHandle? file = held.Count < MostHeld ? TryOpen(name) : null;
                 if (file is not null && Spares.TryKeep(Locate(name), file))
                 {
@@ -112,8 +118,14 @@ internal sealed class DiskStorage(string root) : IStorage
         }
         finally
         {
-            if (held.Count > 0)
-                WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(() => held.ForEach(close)));
+            if (held.Count > 0 || Spares.AreTooMany)
+                Background.PostApart(new ActionWorkItem(Free));
+        }
+
+        void Free()
+        {
+            held.ForEach(close);
+            Spares.Trim();
         }
     }
 

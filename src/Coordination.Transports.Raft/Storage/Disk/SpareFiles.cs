@@ -12,8 +12,8 @@ internal sealed class SpareFiles(string root)
 {
     public const string Extension = ".spare";
 
-    // A busy replica with 1,000,000 znodes gives up about ten segments at a time.
-    private const int MostSegments = 16;
+    // A busy replica with 1,000,000 znodes gives up about 25 segments at a time.
+    private const int MostSegments = 32;
 
     // The files that may be overwritten, by their directories.
     private readonly Dictionary<string, Stack<string>> _offered = [];
@@ -21,6 +21,11 @@ internal sealed class SpareFiles(string root)
 
     /// <summary>The free room that the disk must have for a file to be kept, in bytes.</summary>
     public long LeastFreeBytes { get; init; } = 4L << 30;
+
+    /// <summary>Whether there are more spare segments than are kept, also if an earlier process left them.</summary>
+    public bool AreTooMany => List(Segments).Length > MostSegments;
+
+    private string Segments => Path.Combine(root, SegmentName.Directory);
 
     /// <summary>
     /// Renames a file that is no longer needed. Returns false if it is not kept, and the caller must delete it.
@@ -33,10 +38,22 @@ internal sealed class SpareFiles(string root)
         int most = Path.GetFileName(directory) == SegmentName.Directory ? MostSegments : 1;
         try
         {
-            if (List(directory).Length >= most
-                || new DriveInfo(directory).AvailableFreeSpace < LeastFreeBytes + RandomAccess.GetLength(file)
-                || !IsUnused(path, file))
-                return false;
+            return List(directory).Length < most
+                && HasRoom(directory, RandomAccess.GetLength(file))
+                && IsUnused(path, file)
+                && TrySetAside(path);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Makes a file a spare one, however many there are. Call <see cref="Trim"/> later.</summary>
+    public static bool TrySetAside(string path)
+    {
+        try
+        {
             File.Move(path, path + Extension, overwrite: true);
             return true;
         }
@@ -44,6 +61,17 @@ internal sealed class SpareFiles(string root)
         {
             return false;
         }
+    }
+
+    /// <summary>
+    /// Deletes the spare segments that are too many, or have no room. Any thread may call it, even after the replica
+    /// has ended.
+    /// </summary>
+    public void Trim()
+    {
+        string[] files = List(Segments);
+        for (int left = files.Length; left > 0 && (left > MostSegments || !HasRoom(Segments, bytes: 0)); left--)
+            Delete(files[left - 1]);
     }
 
     /// <summary>
@@ -93,7 +121,7 @@ internal sealed class SpareFiles(string root)
         lock (_gate)
         {
             _offered.Clear();
-            Array.ForEach(List(Path.Combine(root, SegmentName.Directory)), Delete);
+            Array.ForEach(List(Segments), Delete);
             Array.ForEach(List(Path.Combine(root, SnapshotFiles.Directory)), Delete);
         }
     }
@@ -101,6 +129,18 @@ internal sealed class SpareFiles(string root)
     // The target of a symbolic link belongs to somebody else.
     private static bool IsUnused(string path, SafeFileHandle file) =>
         new FileInfo(path).LinkTarget is null && FileUse.IsExclusive(file, names: 1);
+
+    private bool HasRoom(string directory, long bytes)
+    {
+        try
+        {
+            return new DriveInfo(directory).AvailableFreeSpace >= LeastFreeBytes + bytes;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            return false; // As for a network path on Windows.
+        }
+    }
 
     private static string DirectoryOf(string path) => Path.GetDirectoryName(path) ?? "";
 

@@ -41,17 +41,49 @@ public sealed class DiskStorageTests : IDisposable
     }
 
     [Fact]
-    public void Files_that_are_deleted_without_waiting_lose_their_names_at_once()
+    public void Files_that_are_deleted_without_waiting_lose_their_names_at_once_and_their_room_later()
     {
-        List<string> names = [.. Enumerable.Range(0, 100).Select(i => $"log/{i}")];
-        _storage.CreateDirectory("log");
-        names.ForEach(name => _storage.Create(name).Dispose());
-        string root = _storage.Locate("");
-        var keepingNone = new DiskStorage(root) { Spares = new SpareFiles(root) { LeastFreeBytes = 1L << 60 } };
+        List<string> names = CreateFiles(100);
+        var later = new LaterWork();
+        DiskStorage keepingNone = KeepingNoSpares(later);
 
-        keepingNone.DeleteWithoutWaiting(["log/missing", .. names]);
+        keepingNone.DeleteWithoutWaiting(["log/missing", .. names, "log/missing too"]);
+        string[] withoutHandle = [.. _storage.List("log").Order(StringComparer.Ordinal)];
+        later.Run();
 
+        Assert.Equal(Enumerable.Range(64, 36).Select(i => $"{i}.spare"), withoutHandle);
         Assert.Empty(_storage.List("log"));
+    }
+
+    [Fact]
+    public void A_file_that_is_reused_before_its_room_was_freed_stays()
+    {
+        List<string> names = CreateFiles(65);
+        var later = new LaterWork();
+        DiskStorage keepingNone = KeepingNoSpares(later);
+        keepingNone.DeleteWithoutWaiting(names);
+
+        using (IStorageFile next = keepingNone.Reuse("log/next"))
+            next.Write(0, "kept"u8);
+        later.Run();
+
+        Assert.Equal(["next"], _storage.List("log"));
+        Assert.Equal("kept", File.ReadAllText(_storage.Locate("log/next")));
+    }
+
+    [Fact]
+    public void Too_many_spare_files_of_a_killed_process_are_deleted_later()
+    {
+        CreateFiles(33).ForEach(name => _storage.Rename(name, name + SpareFiles.Extension));
+        var later = new LaterWork();
+        string root = _storage.Locate("");
+        var next = new DiskStorage(root) { Spares = new SpareFiles(root) { LeastFreeBytes = 0 }, Background = later };
+
+        next.DeleteWithoutWaiting([]);
+        int before = _storage.List("log").Count;
+        later.Run();
+
+        Assert.Equal((33, 32), (before, _storage.List("log").Count));
     }
 
     [Fact]
@@ -135,4 +167,18 @@ public sealed class DiskStorageTests : IDisposable
         Assert.Equal(StorageFault.Failed, error.Fault);
         Assert.Contains(path, error.Message);
     }
+
+    private List<string> CreateFiles(int count)
+    {
+        List<string> names = [.. Enumerable.Range(0, count).Select(i => $"log/{i}")];
+        _storage.CreateDirectory("log");
+        names.ForEach(name => _storage.Create(name).Dispose());
+        return names;
+    }
+
+    private DiskStorage KeepingNoSpares(LaterWork later) => new(_storage.Locate(""))
+    {
+        Spares = new SpareFiles(_storage.Locate("")) { LeastFreeBytes = 1L << 60 },
+        Background = later,
+    };
 }

@@ -40,7 +40,7 @@ public sealed class SpareFilesTests : IDisposable
         Assert.Equal(["first", "second"], _storage.List("log").Order(StringComparer.Ordinal));
     }
 
-    [Theory, InlineData("log", 16), InlineData("snap", 1)]
+    [Theory, InlineData("log", 32), InlineData("snap", 1)]
     public void Only_few_files_are_kept(string directory, int most)
     {
         for (int round = 0; round < 2; round++)

@@ -17,42 +17,55 @@ namespace Coordination.Load.Comparisons;
 internal sealed class RestartComparison(
     string name, ServerKind ours, double mostMs, double memoryRatio) : IComparison
 {
+    private const string Ours = "ours";
     private const string Start = "start until a session stands, ms";
     private const string Memory = "resident memory, KiB";
     private const int Znodes = 1_000_000;
 
     public string Name => name;
 
-    /// <summary>Whether a full load of sets goes before each kill. The log is then at its longest.</summary>
-    public bool IsBusy { get; init; }
+    public KillMoment Moment { get; init; }
 
     public async Task<bool> RunAsync(ComparisonContext context)
     {
-        Scoreboard? board = null;
-        foreach (ServerKind kind in (ServerKind[])[ours, ServerKind.ZooKeeper])
+        // Only the first kill of a server comes right after its filling.
+        bool isFresh = Moment == KillMoment.AfterFilling;
+        var board = new Scoreboard(name, Ours);
+        foreach ((string contestant, ServerKind kind) in new[] { (Ours, ours), ("ZooKeeper", ServerKind.ZooKeeper) })
         {
-            await using LoadServer server = await LoadServer.StartAsync(kind, context.Servers);
-            board ??= new Scoreboard(name, server.Name);
-            Filling.Znodes(server.EndPoint, Znodes).Dispose();
-            await MemoryComparison.SettleAsync(kind, server.ProcessId ?? 0); // It was started here.
-            board.Add(Memory, server.Name, ProcessFigures.MemoryOf(server.ProcessId ?? 0) / 1024.0);
-            for (int start = 0; start < context.Rounds; start++)
+            for (int servers = isFresh ? context.Rounds : 1; servers > 0; servers--)
             {
-                if (IsBusy)
-                    await LoadAsync(server, context);
-                await server.RestartAsync();
-                await RequireLastAsync(server);
-                board.Add(Start, server.Name, server.StartedIn.TotalMilliseconds);
-                context.Report.Say(string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{name}: {server.Name}: {server.StartedIn.TotalMilliseconds:N0} ms, then "
-                    + $"{ProcessFigures.MemoryOf(server.ProcessId ?? 0) / 1024:N0} KiB"));
+                await using LoadServer server = await LoadServer.StartAsync(kind, context.Servers);
+                Filling.Znodes(server.EndPoint, Znodes).Dispose();
+                if (!isFresh)
+                    board.Add(Memory, contestant, await MeasureMemoryAsync(kind, server));
+                for (int starts = isFresh ? 1 : context.Rounds; starts > 0; starts--)
+                    board.Add(Start, contestant, await MeasureStartAsync(server, context));
             }
         }
 
-        bool isSmall = board?.Judge(new Bar(Memory, memoryRatio, IsMost: true), context.Report) ?? false;
-        board?.Judge(new Bar(Start, 1, IsMost: true), context.Report);
-        return isSmall && board!.Judge(new Bar(Start, mostMs, IsMost: true) { IsAbsolute = true }, context.Report);
+        bool isSmall = isFresh || board.Judge(new Bar(Memory, memoryRatio, IsMost: true), context.Report);
+        board.Judge(new Bar(Start, 1, IsMost: true), context.Report);
+        return board.Judge(new Bar(Start, mostMs, IsMost: true) { IsAbsolute = true }, context.Report) && isSmall;
+    }
+
+    private static async Task<double> MeasureMemoryAsync(ServerKind kind, LoadServer server)
+    {
+        await MemoryComparison.SettleAsync(kind, server.ProcessId ?? 0); // It was started here.
+        return ProcessFigures.MemoryOf(server.ProcessId ?? 0) / 1024.0;
+    }
+
+    private async Task<double> MeasureStartAsync(LoadServer server, ComparisonContext context)
+    {
+        if (Moment == KillMoment.AfterSets)
+            await LoadAsync(server, context);
+        await server.RestartAsync();
+        await RequireLastAsync(server);
+        context.Report.Say(string.Create(
+            CultureInfo.InvariantCulture,
+            $"{name}: {server.Name}: {server.StartedIn.TotalMilliseconds:N0} ms, then "
+            + $"{ProcessFigures.MemoryOf(server.ProcessId ?? 0) / 1024:N0} KiB"));
+        return server.StartedIn.TotalMilliseconds;
     }
 
     private async Task LoadAsync(LoadServer server, ComparisonContext context)

@@ -20,12 +20,15 @@ internal sealed class Snapshots(
 {
     // At the start, clients wait until the log and the first entry of the leader's term are applied. A snapshot would
     // slow that down. So it is taken at the next entry, unless the log is longer than it gets under full load.
-    private const int PatienceAtStart = 8;
+    private const int PatienceAtStart = 4 * PatienceWhileTaking;
 
     // Under full load the next snapshot is due while one is still being written. The writing keeps its pace until the
     // log has grown by this multiple of the limit. Then it goes on at full speed, as the log must not grow further.
-    // With 4, writes were about 5 % faster, but a start after a kill took 4.4 s, not 2.4 s.
-    private const int PatienceWhileTaking = 2;
+    // With 2, a start after a kill at that load is quicker, but snapshots cost more than a tenth of the writes.
+    private const int PatienceWhileTaking = 4;
+
+    // A start that finds this multiple of the limit writes its first snapshot at full speed.
+    private const int OverdueAtStart = 2;
 
     private readonly long _restoredIndex = restored.Stored.Index;
     private readonly long _endOfStart = restored.LogEnd + 1;
@@ -95,7 +98,7 @@ internal sealed class Snapshots(
 
     // The log has grown while an earlier process kept the pace. If each process began that pace anew, a replica that is
     // killed again and again would finish no snapshot, and each start would need more time and memory.
-    private bool IsOverdueSinceStart() => Applied.Index - _entries == _restoredIndex && HasGrownBy(PatienceWhileTaking);
+    private bool IsOverdueSinceStart() => Applied.Index - _entries == _restoredIndex && HasGrownBy(OverdueAtStart);
 
     // Not after a missed snapshot: more attempts would end a replica on a full disk sooner.
     private bool IsDueInLull() => parts.IsInLongLull && !parts.Taker.HasMissed

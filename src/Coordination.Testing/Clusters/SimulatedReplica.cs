@@ -217,6 +217,7 @@ internal sealed class SimulatedReplica : ITransport
         if (Running is not { } running || running == _stopping)
             return;
         _stopping = running;
+        Process.Log("is stopped by its owner");
         try
         {
             await running.HandOverAsync().ConfigureAwait(false);

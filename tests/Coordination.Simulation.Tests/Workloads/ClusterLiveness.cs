@@ -22,13 +22,14 @@ internal static class ClusterLiveness
     /// </summary>
     public static async Task RequireAsync(Testing.Simulation simulation, SimulatedEnsemble cluster)
     {
-        await simulation.RunUntilRecoveredAsync(
-            LongestRepair, () => cluster.IsComplete && !cluster.Replicas.Any(replica => replica.IsPaused));
-        TimeSpan end = simulation.Elapsed + Bound;
+        TimeSpan end = await WaitUntilAllAreBackAsync(simulation, cluster) + Bound;
         Zxid? written = null;
         simulation.Spawn("latecomer", async process => written = await WriteAsync(process.Client));
         while (!(cluster.TakesWrites && cluster.AppliedByAll >= written))
         {
+            // A fault from before may end a replica only now: a stop first hands over, and a disk fails at its pace.
+            if (!cluster.IsComplete)
+                end = await WaitUntilAllAreBackAsync(simulation, cluster) + Bound;
             if (simulation.Elapsed >= end)
             {
                 throw new CheckFailedException(
@@ -38,6 +39,14 @@ internal static class ClusterLiveness
 
             await simulation.TimeProvider.DelayAsync(Look);
         }
+    }
+
+    private static async Task<TimeSpan> WaitUntilAllAreBackAsync(
+        Testing.Simulation simulation, SimulatedEnsemble cluster)
+    {
+        await simulation.RunUntilRecoveredAsync(
+            LongestRepair, () => cluster.IsComplete && !cluster.Replicas.Any(replica => replica.IsPaused));
+        return simulation.Elapsed;
     }
 
     private static async Task<Zxid> WriteAsync(ICoordinationClient client)

@@ -27,6 +27,10 @@ internal sealed class Snapshots(
     // With 2, a start after a kill at that load is quicker, but snapshots cost more than a tenth of the writes.
     private const int PatienceWhileTaking = 4;
 
+    // The pace also ends when the tree has gained this multiple of the limit in znodes: a tenth of a large tree. A start
+    // needs three times as long for a znode from the log as for one from a snapshot. A tree seldom grows so fast.
+    private const double GrowthWhileTaking = 0.2;
+
     // A start that finds this multiple of the limit writes its first snapshot at full speed.
     private const int OverdueAtStart = 2;
 
@@ -36,6 +40,7 @@ internal sealed class Snapshots(
     private SnapshotPolicy _limits = policy.For(restored.Stored.ZnodeCount, restored.Stored.ContentBytes);
     private long _entries = restored.Header.Position.Index - restored.Stored.Index;
     private long _bytes = restored.ReplayedBytes;
+    private int _znodesTaken;
     private double _share = Draw(random);
 
     /// <summary>The last applied entry.</summary>
@@ -64,15 +69,15 @@ internal sealed class Snapshots(
     /// <summary>Takes a snapshot if the log has grown enough, perhaps while the last one was written.</summary>
     public void TakeIfDue()
     {
+        if (parts.Taker.IsTaking && IsOutrun())
+            parts.Taker.Hurry();
         double share = Applied.Index <= _endOfStart ? PatienceAtStart * _share : _share;
         if (!HasGrownBy(share) && !IsDueInLull())
             return;
         if (IsOverdueSinceStart())
             TakeAtOnce();
-        else if (!parts.Taker.IsTaking)
+        else
             Take();
-        else if (HasGrownBy(PatienceWhileTaking))
-            parts.Taker.Hurry();
     }
 
     /// <summary>Takes a snapshot at full speed, for example for another member or on a nearly full disk.</summary>
@@ -96,6 +101,9 @@ internal sealed class Snapshots(
 
     private bool HasGrownBy(double share) => _entries >= _limits.Entries * share || _bytes >= _limits.Bytes * share;
 
+    private bool IsOutrun() =>
+        HasGrownBy(PatienceWhileTaking) || ensemble.ZnodeCount - _znodesTaken >= _limits.Entries * GrowthWhileTaking;
+
     // The log has grown while an earlier process kept the pace. If each process began that pace anew, a replica that is
     // killed again and again would finish no snapshot, and each start would need more time and memory.
     private bool IsOverdueSinceStart() => Applied.Index - _entries == _restoredIndex && HasGrownBy(OverdueAtStart);
@@ -109,7 +117,8 @@ internal sealed class Snapshots(
     {
         if (parts.Taker.IsTaking || Applied.Index == 0)
             return;
-        _limits = policy.For(ensemble.ZnodeCount, ensemble.ContentBytes);
+        _znodesTaken = ensemble.ZnodeCount;
+        _limits = policy.For(_znodesTaken, ensemble.ContentBytes);
         (_entries, _bytes, _share) = (0, 0, Draw(random));
         LogPosition end = PlantedBugs.IsOn(PlantedBugs.SnapshotSaysLess)
             ? Applied with { Index = Applied.Index - 1 } : Applied;

@@ -1,0 +1,49 @@
+using Coordination.Testing;
+using Coordination.Tests.Transports.Raft.Storage;
+using Coordination.Transports.Raft.Replicas;
+using Coordination.Work;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>A snapshot keeps its pace, until the writes beside it would make the next start too long.</summary>
+public sealed class OutrunSnapshotTests
+{
+    private const int Limit = 5_000;
+
+    // A snapshot is due after 3,750 to 6,250 writes, and up to 1,024 are applied at a time.
+    [Theory]
+    [InlineData(false, 23_000, false)]
+    [InlineData(false, 30_000, true)]
+    [InlineData(true, 10_000, true)]
+    public Task Four_limits_of_sets_end_the_pace_and_far_fewer_creates(bool creates, int writes, bool isHurried) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var disk = new WithoutSnapshots(WorkScheduler.For(simulation.TimeProvider));
+        var world = new ReplicaUnderTest(simulation)
+        {
+            SegmentBytes = 4 << 20,
+            WritesOn = disk,
+            Configure = options => options.Snapshots = new SnapshotPolicy(Entries: Limit),
+        };
+        await using RunningReplica replica = world.Start();
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+            new ReplicaTransport(replica.Ensemble),
+            new CoordinationClientOptions { TimeProvider = simulation.TimeProvider, Random = simulation.Random });
+
+        await Task.WhenAll(Enumerable.Range(0, writes).Select(Task (i) => creates
+            ? client.CreateAsync($"/z{i}").AsTask()
+            : client.SetAsync("/", new byte[1]).AsTask()));
+
+        bool wasHurried = replica.IsSnapshotHurried;
+        disk.Snapshots.Run(); // The replica waits for it when it ends.
+        Assert.Equal(isHurried, wasHurried);
+    });
+
+    /// <summary>Writes the log at once, and keeps snapshots back.</summary>
+    private sealed class WithoutSnapshots(IWorkScheduler others) : IWorkScheduler
+    {
+        public LaterWork Snapshots { get; } = new();
+
+        public void Post(IThreadPoolWorkItem item) => (item is SnapshotTaker ? Snapshots : others).Post(item);
+    }
+}

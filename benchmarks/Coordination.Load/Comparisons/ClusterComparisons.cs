@@ -39,16 +39,17 @@ internal static class ClusterComparisons
         new FailoverComparison("leader-killed", Signal.Kill, mostMs: 250),
         new FailoverComparison("leader-stopped", Signal.Stop, mostMs: 1_500),
         new FailoverComparison("leader-ended", Signal.Terminate, mostMs: 50),
-        new RestartComparison("restart", ServerKind.OursDurable, mostMs: 1_500, memoryRatio: 1.0 / 3),
-        new RestartComparison("restart-filled", ServerKind.OursDurable, mostMs: 1_500, memoryRatio: 1.0 / 3)
+        new RestartComparison("restart", ServerKind.OursDurable, mostMs: 1_500) { MemoryRatio = 1.0 / 3 },
+        new RestartComparison("restart-filled", ServerKind.OursDurable, mostMs: 1_500)
         {
             Moment = KillMoment.AfterFilling,
         },
-        new RestartComparison("restart-busy", ServerKind.OursDurable, mostMs: 1_500, memoryRatio: 1.0 / 3)
+        new RestartComparison("restart-busy", ServerKind.OursDurable, mostMs: 1_500)
         {
             Moment = KillMoment.AfterSets,
+            MemoryRatio = 1.0 / 3,
         },
-        new RestartComparison("restart-aot", ServerKind.OursDurableAot, mostMs: 1_500, memoryRatio: 1.0 / 3),
+        new RestartComparison("restart-aot", ServerKind.OursDurableAot, mostMs: 1_500) { MemoryRatio = 1.0 / 3 },
     ];
 
     private static IEnumerable<ClusterLoad> Sets(int length) =>

@@ -9,6 +9,6 @@ internal enum KillMoment
     /// <summary>As soon as the last znode was created.</summary>
     AfterFilling,
 
-    /// <summary>After a full load of sets. The log is then at its longest.</summary>
+    /// <summary>After a full load of sets, at any point between two snapshots.</summary>
     AfterSets,
 }

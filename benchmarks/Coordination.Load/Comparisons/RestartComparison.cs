@@ -13,9 +13,7 @@ namespace Coordination.Load.Comparisons;
 /// <param name="name">The comparison's name.</param>
 /// <param name="ours">The kind of our server.</param>
 /// <param name="mostMs">The longest allowed time of our start.</param>
-/// <param name="memoryRatio">The greatest allowed ratio of our memory to ZooKeeper's.</param>
-internal sealed class RestartComparison(
-    string name, ServerKind ours, double mostMs, double memoryRatio) : IComparison
+internal sealed class RestartComparison(string name, ServerKind ours, double mostMs) : IComparison
 {
     private const string Ours = "ours";
     private const string Start = "start until a session stands, ms";
@@ -25,6 +23,11 @@ internal sealed class RestartComparison(
     public string Name => name;
 
     public KillMoment Moment { get; init; }
+
+    /// <summary>
+    /// The greatest allowed ratio of our memory to ZooKeeper's; null to measure none. Measuring it takes a lull.
+    /// </summary>
+    public double? MemoryRatio { get; init; }
 
     public async Task<bool> RunAsync(ComparisonContext context)
     {
@@ -37,14 +40,14 @@ internal sealed class RestartComparison(
             {
                 await using LoadServer server = await LoadServer.StartAsync(kind, context.Servers);
                 Filling.Znodes(server.EndPoint, Znodes).Dispose();
-                if (!isFresh)
+                if (MemoryRatio is not null)
                     board.Add(Memory, contestant, await MeasureMemoryAsync(kind, server));
                 for (int starts = isFresh ? 1 : context.Rounds; starts > 0; starts--)
                     board.Add(Start, contestant, await MeasureStartAsync(server, context));
             }
         }
 
-        bool isSmall = isFresh || board.Judge(new Bar(Memory, memoryRatio, IsMost: true), context.Report);
+        bool isSmall = MemoryRatio is not { } most || board.Judge(new Bar(Memory, most, IsMost: true), context.Report);
         board.Judge(new Bar(Start, 1, IsMost: true), context.Report);
         return board.Judge(new Bar(Start, mostMs, IsMost: true) { IsAbsolute = true }, context.Report) && isSmall;
     }

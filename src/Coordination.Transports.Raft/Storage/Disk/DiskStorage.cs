@@ -19,21 +19,21 @@ internal sealed class DiskStorage(string root) : IStorage
     /// <summary>The scheduler that frees the room of deleted files.</summary>
     public IWorkScheduler Background { get; init; } = WorkScheduler.ThreadPool;
 
+    public long FreeBytes => FreeBytesIn(_root);
+
     public static SafeFileHandle OpenHandle(string path, FileMode mode) =>
         File.OpenHandle(path, mode, FileAccess.ReadWrite, Shared);
 
-    public long FreeBytes
+    /// <summary>Returns the free room on the disk of a directory; 0 if it is unknown.</summary>
+    public static long FreeBytesIn(string directory)
     {
-        get
+        try
         {
-            try
-            {
-                return new DriveInfo(_root).AvailableFreeSpace;
-            }
-            catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
-            {
-                return 0; // As for a network path on Windows.
-            }
+            return new DriveInfo(directory).AvailableFreeSpace;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            return 0; // As for a network path on Windows.
         }
     }
 

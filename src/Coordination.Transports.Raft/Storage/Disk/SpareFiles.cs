@@ -22,8 +22,8 @@ internal sealed class SpareFiles(string root)
     /// <summary>The free room that the disk must have for a file to be kept, in bytes.</summary>
     public long LeastFreeBytes { get; init; } = 4L << 30;
 
-    /// <summary>Whether there are more spare segments than are kept, also if an earlier process left them.</summary>
-    public bool AreTooMany => List(Segments).Length > MostSegments;
+    /// <summary>Whether <see cref="Trim"/> would delete a file, also one that an earlier process has left.</summary>
+    public bool AreTooMany => IsTooMany(List(Segments).Length);
 
     private string Segments => Path.Combine(root, SegmentName.Directory);
 
@@ -70,7 +70,7 @@ internal sealed class SpareFiles(string root)
     public void Trim()
     {
         string[] files = List(Segments);
-        for (int left = files.Length; left > 0 && (left > MostSegments || !HasRoom(Segments, bytes: 0)); left--)
+        for (int left = files.Length; IsTooMany(left); left--)
             Delete(files[left - 1]);
     }
 
@@ -130,17 +130,9 @@ internal sealed class SpareFiles(string root)
     private static bool IsUnused(string path, SafeFileHandle file) =>
         new FileInfo(path).LinkTarget is null && FileUse.IsExclusive(file, names: 1);
 
-    private bool HasRoom(string directory, long bytes)
-    {
-        try
-        {
-            return new DriveInfo(directory).AvailableFreeSpace >= LeastFreeBytes + bytes;
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            return false; // As for a network path on Windows.
-        }
-    }
+    private bool IsTooMany(int segments) => segments > MostSegments || (segments > 0 && !HasRoom(Segments, bytes: 0));
+
+    private bool HasRoom(string directory, long bytes) => DiskStorage.FreeBytesIn(directory) >= LeastFreeBytes + bytes;
 
     private static string DirectoryOf(string path) => Path.GetDirectoryName(path) ?? "";
 

@@ -65,25 +65,32 @@ public sealed class DiskStorageTests : IDisposable
 
         using (IStorageFile next = keepingNone.Reuse("log/next"))
             next.Write(0, "kept"u8);
+        Assert.Equal(["next"], _storage.List("log")); // It was the spare file.
         later.Run();
 
         Assert.Equal(["next"], _storage.List("log"));
         Assert.Equal("kept", File.ReadAllText(_storage.Locate("log/next")));
     }
 
-    [Fact]
-    public void Too_many_spare_files_of_a_killed_process_are_deleted_later()
+    [Theory]
+    [InlineData(33, 0, 32)]
+    [InlineData(3, 1L << 60, 0)]
+    public void Too_many_spare_files_of_a_killed_process_are_deleted_later(int files, long leastFreeBytes, int kept)
     {
-        CreateFiles(33).ForEach(name => _storage.Rename(name, name + SpareFiles.Extension));
+        CreateFiles(files).ForEach(name => _storage.Rename(name, name + SpareFiles.Extension));
         var later = new LaterWork();
         string root = _storage.Locate("");
-        var next = new DiskStorage(root) { Spares = new SpareFiles(root) { LeastFreeBytes = 0 }, Background = later };
+        var next = new DiskStorage(root)
+        {
+            Spares = new SpareFiles(root) { LeastFreeBytes = leastFreeBytes },
+            Background = later,
+        };
 
         next.DeleteWithoutWaiting([]);
         int before = _storage.List("log").Count;
         later.Run();
 
-        Assert.Equal((33, 32), (before, _storage.List("log").Count));
+        Assert.Equal((files, kept), (before, _storage.List("log").Count));
     }
 
     [Fact]

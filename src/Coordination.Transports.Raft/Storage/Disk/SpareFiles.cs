@@ -23,9 +23,10 @@ internal sealed class SpareFiles(string root)
     public long LeastFreeBytes { get; init; } = 4L << 30;
 
     /// <summary>Whether <see cref="Trim"/> would delete a file, also one that an earlier process has left.</summary>
-    public bool AreTooMany => IsTooMany(List(Segments).Length);
+    public bool AreTooMany => Directories.Any(directory => IsTooMany(directory, List(directory).Length));
 
-    private string Segments => Path.Combine(root, SegmentName.Directory);
+    private string[] Directories =>
+        [Path.Combine(root, SegmentName.Directory), Path.Combine(root, SnapshotFiles.Directory)];
 
     /// <summary>
     /// Renames a file that is no longer needed. Returns false if it is not kept, and the caller must delete it.
@@ -35,10 +36,9 @@ internal sealed class SpareFiles(string root)
     public bool TryKeep(string path, SafeFileHandle file)
     {
         string directory = DirectoryOf(path);
-        int most = Path.GetFileName(directory) == SegmentName.Directory ? MostSegments : 1;
         try
         {
-            return List(directory).Length < most
+            return List(directory).Length < MostIn(directory)
                 && HasRoom(directory, RandomAccess.GetLength(file))
                 && IsUnused(path, file)
                 && TrySetAside(path);
@@ -64,14 +64,17 @@ internal sealed class SpareFiles(string root)
     }
 
     /// <summary>
-    /// Deletes the spare segments that are too many, or have no room. Any thread may call it, even after the replica
+    /// Deletes the spare files that are too many, or have no room. Any thread may call it, even after the replica
     /// has ended.
     /// </summary>
     public void Trim()
     {
-        string[] files = List(Segments);
-        for (int left = files.Length; IsTooMany(left); left--)
-            Delete(files[left - 1]);
+        foreach (string directory in Directories)
+        {
+            string[] files = List(directory);
+            for (int left = files.Length; IsTooMany(directory, left); left--)
+                Delete(files[left - 1]);
+        }
     }
 
     /// <summary>
@@ -121,8 +124,8 @@ internal sealed class SpareFiles(string root)
         lock (_gate)
         {
             _offered.Clear();
-            Array.ForEach(List(Segments), Delete);
-            Array.ForEach(List(Path.Combine(root, SnapshotFiles.Directory)), Delete);
+            foreach (string file in Directories.SelectMany(List))
+                Delete(file);
         }
     }
 
@@ -130,7 +133,11 @@ internal sealed class SpareFiles(string root)
     private static bool IsUnused(string path, SafeFileHandle file) =>
         new FileInfo(path).LinkTarget is null && FileUse.IsExclusive(file, names: 1);
 
-    private bool IsTooMany(int segments) => segments > MostSegments || (segments > 0 && !HasRoom(Segments, bytes: 0));
+    private static int MostIn(string directory) =>
+        Path.GetFileName(directory) == SegmentName.Directory ? MostSegments : 1;
+
+    private bool IsTooMany(string directory, int files) =>
+        files > MostIn(directory) || (files > 0 && !HasRoom(directory, bytes: 0));
 
     private bool HasRoom(string directory, long bytes) => DiskStorage.FreeBytesIn(directory) >= LeastFreeBytes + bytes;
 

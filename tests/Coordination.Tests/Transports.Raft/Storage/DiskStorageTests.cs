@@ -73,11 +73,14 @@ public sealed class DiskStorageTests : IDisposable
     }
 
     [Theory]
-    [InlineData(33, 0, 32)]
-    [InlineData(3, 1L << 60, 0)]
-    public void Too_many_spare_files_of_a_killed_process_are_deleted_later(int files, long leastFreeBytes, int kept)
+    [InlineData("log", 33, 0, 32)]
+    [InlineData("log", 3, 1L << 60, 0)]
+    [InlineData("snap", 2, 0, 1)]
+    [InlineData("snap", 1, 1L << 60, 0)]
+    public void Too_many_spare_files_of_a_killed_process_are_deleted_later(
+        string directory, int files, long leastFreeBytes, int kept)
     {
-        CreateFiles(files).ForEach(name => _storage.Rename(name, name + SpareFiles.Extension));
+        CreateFiles(files, directory).ForEach(name => _storage.Rename(name, name + SpareFiles.Extension));
         var later = new LaterWork();
         string root = _storage.Locate("");
         var next = new DiskStorage(root)
@@ -87,10 +90,10 @@ public sealed class DiskStorageTests : IDisposable
         };
 
         next.DeleteWithoutWaiting([]);
-        int before = _storage.List("log").Count;
+        int before = _storage.List(directory).Count;
         later.Run();
 
-        Assert.Equal((files, kept), (before, _storage.List("log").Count));
+        Assert.Equal((files, kept), (before, _storage.List(directory).Count));
     }
 
     [Fact]
@@ -175,10 +178,10 @@ public sealed class DiskStorageTests : IDisposable
         Assert.Contains(path, error.Message);
     }
 
-    private List<string> CreateFiles(int count)
+    private List<string> CreateFiles(int count, string directory = "log")
     {
-        List<string> names = [.. Enumerable.Range(0, count).Select(i => $"log/{i}")];
-        _storage.CreateDirectory("log");
+        List<string> names = [.. Enumerable.Range(0, count).Select(i => $"{directory}/{i}")];
+        _storage.CreateDirectory(directory);
         names.ForEach(name => _storage.Create(name).Dispose());
         return names;
     }

@@ -23,12 +23,14 @@ internal static class ClusterLiveness
     public static async Task RequireAsync(Testing.Simulation simulation, SimulatedEnsemble cluster)
     {
         TimeSpan end = await WaitUntilAllAreBackAsync(simulation, cluster) + Bound;
+        List<SimulatedProcess> mayEnd = [.. cluster.Replicas];
         Zxid? written = null;
         simulation.Spawn("latecomer", async process => written = await WriteAsync(process.Client));
         while (!(cluster.TakesWrites && cluster.AppliedByAll >= written))
         {
             // A fault from before may end a replica only now: a stop first hands over, and a disk fails at its pace.
-            if (!cluster.IsComplete)
+            // Its next process has no such excuse.
+            if (mayEnd.RemoveAll(replica => replica.IsCrashed) > 0)
                 end = await WaitUntilAllAreBackAsync(simulation, cluster) + Bound;
             if (simulation.Elapsed >= end)
             {

@@ -33,6 +33,27 @@ public sealed class TcpPeersTests
         }
     }
 
+    /// <summary>The accepting side never writes, so only probes find that the other machine is gone.</summary>
+    [Fact]
+    public async Task An_accepted_connection_is_probed_when_it_is_quiet()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "It reads the kernel's table of sockets.");
+        var heard = new RecordingReceiver();
+        await using TcpPeers first = Start(1, new RecordingReceiver());
+        await using TcpPeers second = Start(2, heard);
+        first.Send(2, new PeerMessage.Ping(1, 0, 1, true));
+        await heard.First;
+
+        // The columns are: number, own address, other address, state, queues, timer. See proc_net_tcp(5).
+        const string Established = "01";
+        const string KeepAliveTimer = "02:";
+        string own = $"0100007F:{IPEndPoint.Parse(_members[1].Address).Port:X4}";
+        string[]? accepted = File.ReadLines("/proc/net/tcp")
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            .FirstOrDefault(columns => columns[1] == own && columns[3] == Established);
+        Assert.StartsWith(KeepAliveTimer, accepted?[5], StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_connection_is_renewed_for_the_next_message()
     {

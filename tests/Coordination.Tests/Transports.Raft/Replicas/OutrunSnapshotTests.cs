@@ -12,10 +12,11 @@ public sealed class OutrunSnapshotTests
 
     // A snapshot is due after 3,750 to 6,250 writes, and up to 1,024 are applied at a time.
     [Theory]
-    [InlineData(false, 23_000, false)]
-    [InlineData(false, 30_000, true)]
-    [InlineData(true, 10_000, true)]
-    public Task Four_limits_of_sets_end_the_pace_and_far_fewer_creates(bool creates, int writes, bool isHurried) =>
+    [InlineData(3_000, 20_000, false)]
+    [InlineData(3_000, 27_000, true)]
+    [InlineData(4_500, 10_000, false)]
+    [InlineData(10_000, 0, true)]
+    public Task Four_limits_of_sets_end_the_pace_and_far_fewer_creates(int creates, int sets, bool isHurried) =>
         Simulation.RunAsync(1, async simulation =>
     {
         var disk = new WithoutSnapshots(WorkScheduler.For(simulation.TimeProvider));
@@ -30,7 +31,7 @@ public sealed class OutrunSnapshotTests
             new ReplicaTransport(replica.Ensemble),
             new CoordinationClientOptions { TimeProvider = simulation.TimeProvider, Random = simulation.Random });
 
-        await Task.WhenAll(Enumerable.Range(0, writes).Select(Task (i) => creates
+        await Task.WhenAll(Enumerable.Range(0, creates + sets).Select(Task (i) => i < creates
             ? client.CreateAsync($"/z{i}").AsTask()
             : client.SetAsync("/", new byte[1]).AsTask()));
 

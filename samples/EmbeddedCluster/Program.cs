@@ -1,6 +1,7 @@
 // A small application of three processes. Together they are the cluster that it needs: each has a replica of the tree
 // with its own directory. One process sells tickets, and each ticket has a unique number. The process with the leading
-// replica is killed during the work, the sale goes on, and no ticket is sold twice.
+// replica is killed during the work, and the sale goes on. Then all are killed and started again. The counter of
+// tickets loses no step, so no ticket is sold twice.
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
@@ -25,7 +26,7 @@ string named = string.Join(',', ports.Take(Replicas).Select((port, i) => $"{i + 
 var cluster = new ClusterStatus(ports[Replicas..]);
 DirectoryInfo data = Directory.CreateTempSubdirectory("embedded-cluster-");
 var sales = new TicketOffice();
-Process[] processes = [.. Enumerable.Range(1, Replicas).Select(i => Start(i, named, cluster, data, sales))];
+Process[] processes = StartAll();
 try
 {
     string seller = await sales.SoldAsync(Tickets);
@@ -37,18 +38,26 @@ try
     int next = await cluster.FindLeaderAsync(except: leader);
     seller = await sales.SoldAsync(Tickets);
     Console.WriteLine($"Process {leader} was killed. Process {next} leads, and process {seller} sells tickets.");
+
+    KillAll();
+    processes = StartAll();
+    seller = await sales.SoldAsync(Tickets);
+    Console.WriteLine($"All were killed and started again. Process {seller} sells tickets.");
     Console.WriteLine($"No ticket was sold twice: {sales.AreUnique}.");
     return sales.AreUnique ? 0 : 1;
 }
 finally
 {
-    foreach (Process process in processes)
-    {
-        process.Kill();
-        process.WaitForExit();
-    }
-
+    KillAll();
     data.Delete(recursive: true);
+}
+
+Process[] StartAll() => [.. Enumerable.Range(1, Replicas).Select(i => Start(i, named, cluster, data, sales))];
+
+void KillAll()
+{
+    Array.ForEach(processes, process => process.Kill());
+    Array.ForEach(processes, process => process.WaitForExit());
 }
 
 // The work of each process. It has a replica with a client, and a port that tells whether it leads.

@@ -12,6 +12,7 @@ public sealed class EmbeddedClusterTests
             """
             ^Process ([123]) leads the cluster, and process [123] sells tickets\.
             Process \1 was killed\. Process (?!\1)[123] leads, and process (?!\1)[123] sells tickets\.
+            All were killed and started again\. Process [123] sells tickets\.
             No ticket was sold twice: True\.
             """.ReplaceLineEndings("\n"),
             string.Join('\n', run.Lines));

@@ -1,5 +1,6 @@
 using Coordination.Crush;
 using Coordination.Recipes.Placement;
+using Coordination.Simulation.Tests.Recipes;
 using Coordination.Testing;
 using Coordination.Work;
 
@@ -51,8 +52,9 @@ internal sealed class PlacementWorld(Testing.Simulation simulation)
             simulation.Spawn("proposer1", process => ProposeAsync(process, 4), Session()),
         ];
         Task trouble = MakeTroubleAsync(_random.Next(3, 10));
+        Task least = simulation.TimeProvider.DelayAsync(RecipeWorld.Shortest).AsTask();
 
-        await Task.WhenAll([.. proposers.Select(proposer => proposer.Ended), trouble]);
+        await Task.WhenAll([.. proposers.Select(proposer => proposer.Ended), trouble, least]);
         simulation.StopFaults();
         await simulation.TimeProvider.DelayAsync(Settling);
 

@@ -31,6 +31,9 @@ internal sealed class RecipeWorld(Testing.Simulation simulation, TimeSpan? least
     /// <summary>Whether the faults are over.</summary>
     public bool IsPeace => _isPeace;
 
+    /// <summary>The least time for which a world has faults.</summary>
+    public static TimeSpan Shortest => 5 * Second;
+
     /// <summary>Whether there are ten times as many contenders. That is more than a counter remembers.</summary>
     public bool IsCrowd { get; } = simulation.Random.Fork("crowd").Chance(0.003);
 
@@ -50,7 +53,7 @@ internal sealed class RecipeWorld(Testing.Simulation simulation, TimeSpan? least
         if (random.Chance(0.3))
             _ = CrashLaterAsync(contenders[random.Next(contenders.Length)]);
 
-        await simulation.TimeProvider.DelayAsync(random.NextTime(5 * Second, 50 * Second));
+        await simulation.TimeProvider.DelayAsync(random.NextTime(Shortest, 50 * Second));
         simulation.StopFaults();
         _isPeace = true;
         await EndAsync(contenders);

@@ -34,21 +34,25 @@ internal static class ReplicatedWorld
         faults.ReplacementsPerMinute = world.Key == "losses" ? 0 : 1;
         faults.ClockJumpsPerMinute = Timed.Contains(world.Key) ? 0 : 1;
         SimulatedEnsemble cluster = simulation.Cluster(faults);
-        _ = KillLeadersAsync(simulation, cluster);
+        int kills = 0;
+        _ = KillLeadersAsync(simulation, cluster, () => kills++);
         await world.Value(simulation);
+        Assert.NotEqual(0, kills);
         await ClusterLiveness.RequireAsync(simulation, cluster);
     }
 
-    private static async Task KillLeadersAsync(Testing.Simulation simulation, SimulatedEnsemble cluster)
+    // The first kill comes before any world can end. The pauses then grow, so that each world gets on.
+    private static async Task KillLeadersAsync(Testing.Simulation simulation, SimulatedEnsemble cluster, Action killed)
     {
         SeededRandom random = simulation.Random.Fork("leaders");
-        for (TimeSpan most = 20 * Second; ; most *= 2)
+        for (TimeSpan most = RecipeWorld.Shortest; ; most *= 4)
         {
             await simulation.TimeProvider.DelayAsync(random.NextTime(2 * Second, most));
             if (simulation.AreFaultsStopped)
                 return;
             foreach (SimulatedProcess replica in random.Chance(0.2) ? cluster.Replicas : [cluster.Process])
                 replica.Crash();
+            killed();
         }
     }
 }

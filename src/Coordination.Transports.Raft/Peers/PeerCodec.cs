@@ -99,6 +99,11 @@ internal static class PeerCodec
         return HeadBytes + writer.Length;
     }
 
+    /// <summary>Says why <see cref="TryDecode"/> has refused these bytes.</summary>
+    public static string DescribeFault(ReadOnlySpan<byte> refused) => refused is [_, > Version and var version, ..]
+        ? $"a message has format {version}, and this version reads format {Version}"
+        : "a message cannot be read";
+
     /// <summary>
     /// Returns false if the bytes are not a message, or have a later version. The message may refer to parts of
     /// <paramref name="from"/>.

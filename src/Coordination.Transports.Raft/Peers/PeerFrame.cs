@@ -36,6 +36,6 @@ internal static class PeerFrame
             throw new IOException("a message does not match its checksum");
         return PeerCodec.TryDecode(bytes, out PeerMessage? message)
             ? message
-            : throw new IOException("a message cannot be read");
+            : throw new IOException(PeerCodec.DescribeFault(bytes.Span));
     }
 }

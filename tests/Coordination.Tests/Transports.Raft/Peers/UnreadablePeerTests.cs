@@ -39,13 +39,15 @@ public sealed class UnreadablePeerTests : IAsyncDisposable
         [0xff, 0xff, 0xff, 0xff, .. new byte[100]],
         "a message has 4294967295 bytes, and the limit is 33554432");
 
-    [Fact]
-    public Task A_message_of_an_unknown_kind()
+    [Theory]
+    [InlineData(0, "a message cannot be read")]
+    [InlineData(1, "a message has format 99, and this version reads format 1")]
+    public Task A_message_of_an_unknown_kind_or_format(int place, string reason)
     {
         byte[] frame = Frame(Sound);
-        frame[PeerFrame.HeaderBytes] = 99;
+        frame[PeerFrame.HeaderBytes + place] = 99;
         BitConverter.TryWriteBytes(frame.AsSpan(sizeof(int)), Checksum.Of(frame.AsSpan(PeerFrame.HeaderBytes)));
-        return CheckGivenUpAsync(frame, "a message cannot be read");
+        return CheckGivenUpAsync(frame, reason);
     }
 
     /// <summary>

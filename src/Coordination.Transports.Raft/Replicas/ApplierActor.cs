@@ -46,8 +46,10 @@ internal sealed class ApplierActor(
     /// <summary>See <see cref="RaftReplicaOptions.Applied"/>.</summary>
     public Action<ClusterOrigin, Command>? Told { get; init; }
 
-    /// <summary>Warns that the clock of a leader is far behind the time of the tree. Called once per term.</summary>
-    public Action<long, TimeSpan>? Behind { get; init; }
+    /// <summary>
+    /// Warns that the clock of a leader is far behind the time of the tree. Called once per term, with its leader.
+    /// </summary>
+    public Action<string, long, TimeSpan>? Behind { get; init; }
 
     /// <summary>The beginning of the cluster, from which the zxids of entries follow.</summary>
     public ClusterOrigin Origin { get; } = restored.Origin;
@@ -182,7 +184,8 @@ internal sealed class ApplierActor(
         if (_timeMs - command.TimeMs > MostBehindMs && _behindTerm != entry.Term)
         {
             _behindTerm = entry.Term;
-            Behind?.Invoke(entry.Term, TimeSpan.FromMilliseconds(_timeMs - command.TimeMs));
+            string leader = standing.LeaderIn(entry.Term) is > 0 and var id ? $"replica {id}" : "a replica";
+            Behind?.Invoke(leader, entry.Term, TimeSpan.FromMilliseconds(_timeMs - command.TimeMs));
         }
 
         isOwn = origin.Replica == log.Replica && _awaited.TryPeek(out Proposed next) && next.Number == origin.Number;

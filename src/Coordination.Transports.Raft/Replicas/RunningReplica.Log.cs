@@ -25,10 +25,11 @@ internal sealed partial class RunningReplica
         [LoggerMessage(
             EventIds.ClockBehind,
             LogLevel.Warning,
-            "The clock of the leader in term {Term} is {Minutes:0} min behind the latest time in the tree. This clock "
-            + "is wrong, or that of an earlier leader was. Until the clocks have caught up, the times of new znodes "
-            + "stand still, and znodes with a time-to-live live longer. Compare the clocks of the replicas.")]
-        public static partial void ClockBehind(ILogger logger, long term, double minutes);
+            "The clock of {Leader}, the leader in term {Term}, is {Minutes:0} min behind the latest time in the tree. "
+            + "This clock is wrong, or that of an earlier leader was. Until the clocks have caught up, the times of "
+            + "new znodes stand still, and znodes with a time-to-live live longer. Compare the clocks of the "
+            + "replicas.")]
+        public static partial void ClockBehind(ILogger logger, string leader, long term, double minutes);
 
         [LoggerMessage(
             EventIds.OtherPeers,

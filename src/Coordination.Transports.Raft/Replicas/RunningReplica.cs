@@ -287,7 +287,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         {
             Backlog = new Backlog(_options.BacklogBytes),
             Told = _options.Applied,
-            Behind = (term, time) => Log.ClockBehind(_logger, term, time.TotalMinutes),
+            Behind = (leader, term, time) => Log.ClockBehind(_logger, leader, term, time.TotalMinutes),
         };
         _standing.OnTermApplied(restored.Header.Position.Term);
         _roster = new Roster(_directory.Identity, core, time);

@@ -35,6 +35,9 @@ internal sealed class Standing(
     /// <summary>Whether this replica knows a leader, and has applied the first entry of that leader's term.</summary>
     public bool HasCaughtUp => _led.Leader != 0 && _appliedTerm == _led.Term;
 
+    /// <summary>Returns the leader of a term; 0 unless it is the present one.</summary>
+    public byte LeaderIn(long term) => _led.Term == term ? _led.Leader : (byte)0;
+
     /// <summary>Notes the core's new role, long before <see cref="OnLed"/>. The core's thread calls this.</summary>
     public void Announce(ApplierMessage.Led led) =>
         Volatile.Write(ref _leadingTerm, led.Role == RaftRole.Leader ? led.Term : 0);

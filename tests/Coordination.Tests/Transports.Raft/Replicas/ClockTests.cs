@@ -1,4 +1,5 @@
 using Coordination.Testing;
+using Coordination.Transports.Raft;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -20,6 +21,27 @@ public sealed class ClockTests
         Stat stat = (await client.CreateWithStatAsync("/a")).Stat;
 
         Assert.InRange(stat.MtimeMs, before, leaders.GetUtcNow().ToUnixTimeMilliseconds());
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task Each_member_names_the_leader_whose_clock_has_jumped_back() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeProcessesAsync();
+        byte leader = world.Leader;
+        await using (CoordinationClient client = await world.ConnectAsync("a", leader))
+        {
+            long before = (await client.CreateWithStatAsync("/a")).Stat.MtimeMs;
+            world.ProcessOf(leader).JumpWallClock(TimeSpan.FromHours(-1));
+            Assert.Equal(before, (await client.SetAsync("/a", new byte[1])).MtimeMs);
+        }
+
+        await world.PassAsync(1_000);
+
+        Assert.All(world.Replicas.Keys, id => Assert.Matches(
+            $@"^The clock of replica {leader}, the leader in term \d+, is 60 min behind",
+            Assert.Single(world.LogOf(id).Lines, line => line.Id == EventIds.ClockBehind).Text));
         await world.StopAllAsync();
     });
 }

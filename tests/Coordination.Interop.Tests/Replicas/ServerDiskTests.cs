@@ -26,6 +26,7 @@ public sealed class ServerDiskTests : IDisposable
     [Theory]
     [InlineData(5, "Input/output error")]
     [InlineData(27, "the file would be too large")]
+    [InlineData(28, "the disk is full")]
     [InlineData(30, "the file system is read-only")]
     [InlineData(122, "the disk quota is used up")]
     public Task A_failed_write_ends_the_server_with_status_1_and_names_its_file(int errno, string reason) =>

@@ -58,6 +58,27 @@ public sealed class MissingTransactionsTests : IDisposable
         }
     }
 
+    [Fact]
+    public void A_torn_transaction_and_an_incomplete_snapshot_are_left_out_and_named()
+    {
+        _files.Create(0x65, "/a");
+        long torn = new FileInfo(_files.LogPath).Length - ZooKeeperFiles.PaddingBytes;
+        _files.Create(0x66, "/b");
+        byte[] log = File.ReadAllBytes(_files.LogPath);
+        log[^(ZooKeeperFiles.PaddingBytes + 1)] = 0; // The mark at the end of a transaction.
+        File.WriteAllBytes(_files.LogPath, log);
+        string incomplete = Path.Combine(_files.Folder, "snapshot.65");
+        File.WriteAllBytes(incomplete, "ZKSN"u8);
+
+        Zxid imported = RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+
+        Assert.Equal(0x65, imported.Value);
+        Assert.StartsWith($"The snapshot {incomplete} is not complete.", TextOf(EventIds.ImportLeftSnapshotOut));
+        Assert.StartsWith($"{_files.LogPath} ends at offset {torn} ", TextOf(EventIds.ImportLeftTransactionOut));
+
+        string TextOf(int id) => Assert.Single(_log.Lines, line => line.Id == id).Text;
+    }
+
     [Theory]
     [InlineData(0x65, 0)]
     [InlineData(0x66, 1)]

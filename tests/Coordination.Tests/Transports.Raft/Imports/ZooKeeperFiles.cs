@@ -10,8 +10,10 @@ internal sealed class ZooKeeperFiles : IDisposable
 {
     public const long SnapshotZxid = 0x64;
 
+    /// <summary>The least zeros that end a log.</summary>
+    public const int PaddingBytes = 12;
+
     private const long OpenAcl = -1;
-    private const int PaddingBytes = 12; // The least zeros that end a log.
 
     private readonly MemoryStream _log = new();
 

@@ -1,6 +1,8 @@
 using Coordination.Testing;
 using Coordination.Tests.Transports.Raft.Backups;
+using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
+using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -20,5 +22,23 @@ public sealed class FailedReplicaTests
         await Assert.ThrowsAsync<ObjectDisposedException>(() => BackupWorld.ConnectAsync(simulation, replica));
 
         Assert.Contains("has failed", later.Message, StringComparison.Ordinal);
+    });
+
+    [Fact]
+    public Task A_callback_that_throws_is_logged_and_stops_no_other() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new ReplicaUnderTest(simulation);
+        await using RunningReplica replica = world.Start();
+        await using CoordinationClient client = await BackupWorld.ConnectAsync(simulation, replica);
+        bool isTold = false;
+        replica.Failed.Register(() => isTold = true);
+        replica.Failed.Register(() => throw new InvalidOperationException("It runs first."));
+        world.Disk.MakeReadOnly();
+
+        await Assert.ThrowsAsync<OutcomeUnknownException>(async () => await client.CreateAsync("/a"));
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+
+        Assert.True(isTold);
+        Assert.Single(world.Log.Lines, line => line.Id == EventIds.CallbackFailed);
     });
 }

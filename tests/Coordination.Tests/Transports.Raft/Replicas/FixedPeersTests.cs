@@ -1,8 +1,9 @@
 using Coordination.Testing;
+using Coordination.Transports.Raft.Storage;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
-/// <summary>The repair of a cluster with fixed peers, as the README of <c>samples/Server</c> describes it.</summary>
+/// <summary>A cluster with fixed peers, and its repair as the README of <c>samples/Server</c> describes it.</summary>
 public sealed class FixedPeersTests
 {
     [Fact]
@@ -29,6 +30,27 @@ public sealed class FixedPeersTests
         await using (CoordinationClient after = await world.ConnectAsync("after", 3))
             await after.CreateAsync("/kept/more");
         Assert.Equal([1, 2, 3], world.VotersOf(3));
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_changed_number_of_a_peer_is_refused_and_nothing_is_lost() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { FixedPeers = true };
+        await world.StartThreeAsync();
+        await using (CoordinationClient before = await world.ConnectAsync("before", 1))
+            await before.CreateAsync("/kept");
+        await world.StopAllAsync();
+
+        StorageException refused = Assert.Throws<StorageException>(() => world.Start(1, 1, 2, 4));
+
+        Assert.Equal(
+            "disk: belongs to a cluster of the replicas 1, 2, 3, and the options name the replicas 1, 2, 4.",
+            refused.Message);
+        await world.StartThreeAsync();
+        await using (CoordinationClient after = await world.ConnectAsync("after", 1))
+            Assert.NotNull(await after.ExistsAsync("/kept"));
         await world.StopAllAsync();
     });
 

@@ -37,6 +37,27 @@ public sealed class JoiningMemberTests
     });
 
     [Fact]
+    public Task A_replica_that_nobody_adds_and_a_call_that_waits_say_so() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        world.Start(4, 1, 2, 3, 4);
+        await world.PassAsync(3_000);
+        Assert.Single(world.LogOf(4).Lines, line => line.Id == EventIds.NoMember);
+        await world.StopAsync(4);
+
+        Task adding = world.AddAsync(4, over: 1);
+        await world.PassAsync(70_000);
+
+        Assert.StartsWith(
+            "The change of member 4 has taken",
+            Assert.Single(world.LogOf(1).Lines, line => line.Id == EventIds.ChangeWaits).Text);
+        world.Start(4, 1, 2, 3, 4);
+        await adding;
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task The_call_fails_if_the_new_member_loses_its_directory_while_it_catches_up() =>
         Simulation.RunAsync(1, async simulation =>
     {

@@ -37,7 +37,6 @@ public sealed class TcpPeersTests
     [Fact]
     public async Task An_accepted_connection_is_probed_when_it_is_quiet()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "It reads the kernel's table of sockets.");
         var heard = new RecordingReceiver();
         await using TcpPeers first = Start(1, new RecordingReceiver());
         await using TcpPeers second = Start(2, heard);

@@ -5,8 +5,8 @@ namespace Coordination.Testing;
 
 /// <summary>
 /// Replaces members of a cluster one after the other, as an operator does when disks fail. The old member is removed,
-/// and one with an empty disk is added under the same number. In half of the cases the old member first finds a flipped
-/// bit on its disk. In half of the cases nobody asks for the changes: the new member has
+/// and one with an empty disk is added under the same number. In half of the cases the old member first finds damage
+/// on its disk. In half of the cases nobody asks for the changes: the new member has
 /// <see cref="Transports.Raft.RaftReplicaOptions.AutoJoin"/>.
 /// </summary>
 /// <param name="simulation">The simulation.</param>

@@ -182,12 +182,17 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
         _files = new(_durable);
     }
 
-    /// <summary>Flips a bit in one of the files.</summary>
-    public void Damage()
+    /// <summary>Flips a bit in one of the files, or writes one of its sectors to the wrong place.</summary>
+    public void Damage(bool misdirects)
     {
         SimulatedFile[] files = [.. _files.Values.Where(file => file.Length > 0)];
-        if (files.Length > 0 && files[_random.Next(files.Length)] is var file)
-            file.Flip(_random.Next(8 * file.Length));
+        if (files.Length == 0)
+            return;
+        SimulatedFile damaged = files[_random.Next(files.Length)];
+        if (misdirects)
+            damaged.Misdirect(_random);
+        else
+            damaged.Flip(_random.Next(8 * damaged.Length));
     }
 
     /// <summary>Another disk with the same files.</summary>

@@ -58,6 +58,17 @@ internal sealed class SimulatedFile(byte[] content)
             copy.Bytes[bit / 8] ^= (byte)(1 << (bit % 8));
     }
 
+    /// <summary>Writes one sector over any other, in memory and on the disk.</summary>
+    public void Misdirect(SeededRandom random)
+    {
+        int sectors = (Length + SectorBytes - 1) / SectorBytes;
+        byte[] sector = new byte[SectorBytes];
+        Read(random.Next(sectors) * SectorBytes, sector);
+        int to = random.Next(sectors) * SectorBytes;
+        foreach (FileContent copy in new[] { _memory, _durable }.Where(copy => to < copy.Length))
+            Copy(sector, copy.Bytes[to..], 0, SectorBytes);
+    }
+
     /// <summary>Fails a sync as Linux does: the data still reads back, but it is not on the disk.</summary>
     public void FailSync() => _unsynced.Clear();
 

@@ -128,10 +128,10 @@ internal sealed class SimulatedReplica : ITransport
         }
     }
 
-    /// <summary>Flips a bit on the disk and crashes the process. The next process must find the damage.</summary>
+    /// <summary>Damages the disk and crashes the process. The next process must find the damage.</summary>
     public void Damage()
     {
-        Disk.Damage();
+        Disk.Damage(_cluster.Mix.MisdirectsWrites);
         Audit.Forgive();
         Process.Crash();
     }

@@ -68,4 +68,8 @@ public sealed class ReplicatedRecipeTests
     [Fact]
     public Task Clients_keep_every_promise_although_messages_of_replicas_stray() => Sweep.RunAsync(
         "Clients above stray messages", 4, World.RunAboveStrayMessagesAsync, World.Options, quickSeeds: 1);
+
+    [Fact]
+    public Task Clients_keep_every_promise_although_disks_misdirect_writes() => Sweep.RunAsync(
+        "Clients above misdirected writes", 4, World.RunAboveMisdirectedWritesAsync, World.Options, quickSeeds: 1);
 }

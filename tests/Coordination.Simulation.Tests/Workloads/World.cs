@@ -91,6 +91,11 @@ internal static class World
     public static Task RunAboveStrayMessagesAsync(Testing.Simulation simulation) =>
         RunAsync(simulation, log: null, replicas: 3, worsen: faults => faults.StrayMessage = 0.15);
 
+    /// <summary>Runs the world on three replicas. Their disks often write a sector to the wrong place.</summary>
+    public static Task RunAboveMisdirectedWritesAsync(Testing.Simulation simulation) => RunAsync(
+        simulation, log: null, replicas: 3,
+        worsen: faults => (faults.MisdirectsWrites, faults.ReplacementsPerMinute) = (true, 20));
+
     /// <summary>The same, and some connections reach the ensemble by ZooKeeper's plain handshake.</summary>
     public static Task RunWithPlainHandshakesAsync(Testing.Simulation simulation) =>
         RunAsync(simulation, log: null, hasPlainHandshakes: true);

@@ -65,7 +65,7 @@ internal sealed class Roster(ReplicaIdentity self, RaftCore core, TimeProvider t
             return;
         _current = core.Members;
         if (core.SettledMembers.Version > _settled.Version)
-            _settled = core.SettledMembers;
+            Settle(core.SettledMembers);
         Recall(_current);
     }
 
@@ -79,6 +79,18 @@ internal sealed class Roster(ReplicaIdentity self, RaftCore core, TimeProvider t
         && time.GetElapsedTime(applicant.At) < Patience
             ? applicant.Incarnation
             : default;
+
+    // A removed member may have asked to join only a moment ago. It must not be added again in place of its successor.
+    private void Settle(Membership members)
+    {
+        foreach (Member before in _settled.Members)
+        {
+            if (!members.Has(before.Id, before.Incarnation) && ApplicantOf(before.Id) == before.Incarnation)
+                _applicants.TryRemove(before.Id, out _);
+        }
+
+        _settled = members;
+    }
 
     private void Recall(Membership members)
     {

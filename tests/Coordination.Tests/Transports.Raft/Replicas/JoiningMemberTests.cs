@@ -57,6 +57,28 @@ public sealed class JoiningMemberTests
         await world.StopAllAsync();
     });
 
+    /// <summary>Its request to join is still fresh when its number may be given again.</summary>
+    [Fact]
+    public Task A_member_that_was_removed_at_once_is_not_added_in_place_of_its_successor() =>
+        Simulation.SweepAsync(5, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { Tick = TimeSpan.FromMilliseconds(10) };
+        await world.StartThreeAsync();
+        await world.PassAsync(1_000);
+        world.Start(4, 1, 2, 3, 4);
+        await world.AddAsync(4, over: 1);
+        await world.StopAsync(4, isLost: true);
+        await world.RemoveAsync(4, over: 1);
+
+        Task adding = world.AddAsync(4, over: 1);
+        await world.PassAsync(5_000);
+        world.Start(4, 1, 2, 3, 4);
+        await adding;
+
+        Assert.Equal([1, 2, 3, 4], world.VotersOf(1));
+        await world.StopAllAsync();
+    });
+
     [Fact]
     public Task The_call_fails_if_the_new_member_loses_its_directory_while_it_catches_up() =>
         Simulation.RunAsync(1, async simulation =>

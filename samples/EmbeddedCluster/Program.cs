@@ -5,7 +5,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
-using System.Net.NetworkInformation;
 using Coordination;
 using Coordination.Recipes.Counters;
 using Coordination.Transports.Raft;
@@ -21,7 +20,7 @@ if (args is [var id, var members, var clientPort, var folder])
     return 0;
 }
 
-int[] ports = FreePorts(2 * Replicas);
+int[] ports = FreePorts.Draw(2 * Replicas);
 string named = string.Join(',', ports.Take(Replicas).Select((port, i) => $"{i + 1}=127.0.0.1:{port}"));
 var cluster = new ClusterStatus(ports[Replicas..]);
 DirectoryInfo data = Directory.CreateTempSubdirectory("embedded-cluster-");
@@ -94,13 +93,4 @@ static Process Start(int id, string members, ClusterStatus cluster, DirectoryInf
     process.OutputDataReceived += (_, line) => sales.Add(line.Data);
     process.BeginOutputReadLine();
     return process;
-}
-
-// Free ports below those that systems give to connections. So they are still free when the processes start.
-static int[] FreePorts(int count)
-{
-    IPEndPoint[] taken = IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners();
-    int[] ports = [.. Enumerable.Range(12_000, 20_000).Except(taken.Select(static one => one.Port))];
-    Random.Shared.Shuffle(ports);
-    return ports[..count];
 }

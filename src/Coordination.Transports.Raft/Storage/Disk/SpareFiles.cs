@@ -19,6 +19,9 @@ internal sealed class SpareFiles(string root)
     private readonly Dictionary<string, Stack<string>> _offered = [];
     private readonly Lock _gate = new();
 
+    // Held while files are deleted. A name is gone before its room is free. Taking a file does not wait for that.
+    private readonly Lock _freeing = new();
+
     /// <summary>The free room that the disk must have for a file to be kept, in bytes.</summary>
     public long LeastFreeBytes { get; init; } = 4L << 30;
 
@@ -73,7 +76,10 @@ internal sealed class SpareFiles(string root)
         {
             string[] files = List(directory);
             for (int left = files.Length; IsTooMany(directory, left); left--)
-                Delete(files[left - 1]);
+            {
+                lock (_freeing)
+                    Delete(files[left - 1]);
+            }
         }
     }
 
@@ -122,8 +128,9 @@ internal sealed class SpareFiles(string root)
     public void DeleteAll()
     {
         lock (_gate)
-        {
             _offered.Clear();
+        lock (_freeing)
+        {
             foreach (string file in Directories.SelectMany(List))
                 Delete(file);
         }

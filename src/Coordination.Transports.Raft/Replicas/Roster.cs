@@ -85,8 +85,10 @@ internal sealed class Roster(ReplicaIdentity self, RaftCore core, TimeProvider t
     {
         foreach (Member before in _settled.Members)
         {
-            if (!members.Has(before.Id, before.Incarnation) && ApplicantOf(before.Id) == before.Incarnation)
-                _applicants.TryRemove(before.Id, out _);
+            if (!members.Has(before.Id, before.Incarnation)
+                && _applicants.TryGetValue(before.Id, out (Guid Incarnation, long At) applicant)
+                && applicant.Incarnation == before.Incarnation)
+                _applicants.TryRemove(KeyValuePair.Create(before.Id, applicant));
         }
 
         _settled = members;

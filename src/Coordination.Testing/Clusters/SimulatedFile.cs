@@ -58,7 +58,7 @@ internal sealed class SimulatedFile(byte[] content)
             copy.Bytes[bit / 8] ^= (byte)(1 << (bit % 8));
     }
 
-    /// <summary>Writes one sector over any other, in memory and on the disk.</summary>
+    /// <summary>Writes one sector over a random one, in memory and on the disk. That may change nothing.</summary>
     public void Misdirect(SeededRandom random)
     {
         int sectors = (Length + SectorBytes - 1) / SectorBytes;

@@ -128,7 +128,7 @@ internal sealed class SimulatedReplica : ITransport
         }
     }
 
-    /// <summary>Damages the disk and crashes the process. The next process must find the damage.</summary>
+    /// <summary>Damages the disk and crashes the process. The next process must not use damaged data.</summary>
     public void Damage()
     {
         Disk.Damage(_cluster.Mix.MisdirectsWrites);

@@ -91,7 +91,7 @@ internal static class World
     public static Task RunAboveStrayMessagesAsync(Testing.Simulation simulation) =>
         RunAsync(simulation, log: null, replicas: 3, worsen: faults => faults.StrayMessage = 0.15);
 
-    /// <summary>Runs the world on three replicas. Their disks often write a sector to the wrong place.</summary>
+    /// <summary>The same above three replicas that are replaced often, some after a misdirected write.</summary>
     public static Task RunAboveMisdirectedWritesAsync(Testing.Simulation simulation) => RunAsync(
         simulation, log: null, replicas: 3,
         worsen: faults => (faults.MisdirectsWrites, faults.ReplacementsPerMinute) = (true, 20));

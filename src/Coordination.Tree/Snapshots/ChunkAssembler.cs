@@ -7,10 +7,10 @@ internal sealed class ChunkAssembler
 {
     private readonly byte[] _header = new byte[SnapshotFormat.ChunkHeaderBytes];
 
-    private byte[] _chunk = [];
     private int _headerBytes;
     private int _chunkBytes;
 
+    // The checked bytes from _start to _end, and then the bytes of the chunk that is not complete.
     private byte[] _payload = [];
     private int _start;
     private int _end;
@@ -43,20 +43,13 @@ internal sealed class ChunkAssembler
             return used;
         }
 
-        // If the input has the whole payload, it is checked there, without a copy.
-        if (_chunkBytes == 0 && input.Length - used >= length)
-        {
-            fault = Complete(input.Slice(used, length));
-            return used + length;
-        }
-
-        if (_chunk.Length < length)
-            _chunk = new byte[length];
+        if (_payload.Length - _end < length)
+            MakeRoom(length);
         int part = Math.Min(input.Length - used, length - _chunkBytes);
-        input.Slice(used, part).CopyTo(_chunk.AsSpan(_chunkBytes));
+        input.Slice(used, part).CopyTo(_payload.AsSpan(_end + _chunkBytes));
         _chunkBytes += part;
         if (_chunkBytes == length)
-            fault = Complete(_chunk.AsSpan(0, length));
+            fault = Complete(_payload.AsSpan(_end, length));
         return used + part;
     }
 
@@ -67,26 +60,19 @@ internal sealed class ChunkAssembler
         if (actual != expected)
             return $"The checksum of a chunk is {actual:x8}, not {expected:x8}.";
 
-        Append(chunk);
+        _end += chunk.Length;
         _headerBytes = 0;
         _chunkBytes = 0;
         return null;
     }
 
-    private void Append(ReadOnlySpan<byte> bytes)
+    // Only before the first byte of a chunk, as the room for all of it stays.
+    private void MakeRoom(int length)
     {
         int kept = _end - _start;
-        if (_payload.Length - _end < bytes.Length)
-        {
-            int needed = kept + bytes.Length;
-            byte[] next = needed <= _payload.Length
-                ? _payload
-                : new byte[(int)Math.Min(Array.MaxLength, 2L * needed)];
-            _payload.AsSpan(_start, kept).CopyTo(next);
-            (_payload, _start, _end) = (next, 0, kept);
-        }
-
-        bytes.CopyTo(_payload.AsSpan(_end));
-        _end += bytes.Length;
+        int needed = kept + length;
+        byte[] next = needed <= _payload.Length ? _payload : new byte[(int)Math.Min(Array.MaxLength, 2L * needed)];
+        _payload.AsSpan(_start, kept).CopyTo(next);
+        (_payload, _start, _end) = (next, 0, kept);
     }
 }

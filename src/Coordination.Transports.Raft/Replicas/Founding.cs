@@ -34,7 +34,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     private int _greetings;
     private bool _hasCluster;
 
-    // The members of an existing cluster that this replica does not belong to yet. They are greeted too: the leader may
+    // The members of an existing cluster that this replica does not belong to yet. They are greeted too: a member may
     // not be in the options, and it can add only replicas that have greeted it.
     private volatile Membership? _members;
     private volatile bool _isOver;

@@ -5,11 +5,14 @@ namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>A requested change of one member, and the caller that waits for it.</summary>
 /// <param name="wanted">See <see cref="Membership.With"/>. It has no incarnation until that is known.</param>
+/// <param name="roster">Knows the replicas that ask to join.</param>
 /// <param name="scheduler">The scheduler that completes the caller's wait.</param>
-internal sealed class MemberChange(Member wanted, IWorkScheduler scheduler)
+internal sealed class MemberChange(Member wanted, Roster roster, IWorkScheduler scheduler)
 {
     public const int MostVoters = 7;
 
+    // A replica that has asked to join only before the call may have lost its directory since.
+    private readonly long _calledAt = roster.Now;
     private bool _hadAddress;
 
     public Member Wanted { get; private set; } = wanted;
@@ -41,14 +44,14 @@ internal sealed class MemberChange(Member wanted, IWorkScheduler scheduler)
     /// </summary>
     /// <param name="settled">The committed members.</param>
     /// <param name="commit">The last entry that this replica knows to be committed.</param>
-    /// <param name="applicant">The replica that asks to join with this number; default for none.</param>
-    public bool TryEnd(Membership settled, long commit, Guid applicant)
+    public bool TryEnd(Membership settled, long commit)
     {
         if (Done.IsDecided)
             return true;
         if (commit < KnownFrom)
             return false;
         bool isThere = settled.TryFind(Wanted.Id, out Member present);
+        Guid applicant = roster.ApplicantOf(Wanted.Id);
         bool needsApplicant = Wanted.Incarnation == default
             || (present.Roles == MemberRoles.Joining && applicant != default); // It may have lost its directory since.
         Guid asks = needsApplicant ? applicant : Wanted.Incarnation;
@@ -59,7 +62,7 @@ internal sealed class MemberChange(Member wanted, IWorkScheduler scheduler)
         }
 
         if (!isThere && !IsLeaving)
-            Wanted = Wanted with { Incarnation = applicant };
+            Wanted = Wanted with { Incarnation = roster.ApplicantOf(Wanted.Id, since: _calledAt) };
         else if (Wanted.Incarnation == default)
             Wanted = Wanted with { Incarnation = present.Incarnation };
         See(settled);

@@ -40,7 +40,7 @@ internal sealed partial class MemberChanges(
     /// <summary>Requests a change, and returns when it is done. Any thread may call this.</summary>
     public async ValueTask WantAsync(Member wanted, CancellationToken cancellationToken)
     {
-        var change = new MemberChange(wanted, scheduler);
+        var change = new MemberChange(wanted, roster, scheduler);
         change.Done.CancelWith(cancellationToken);
         lock (_gate)
         {
@@ -99,7 +99,7 @@ internal sealed partial class MemberChanges(
 
         lock (_gate)
         {
-            _wanted.RemoveAll(change => change.TryEnd(settled, core.Commit, roster.ApplicantOf(change.Wanted.Id)));
+            _wanted.RemoveAll(change => change.TryEnd(settled, core.Commit));
             foreach (MemberChange change in _wanted.Where(change => change.KnownFrom <= core.Commit))
                 Ask(core, peers, new PeerMessage.Change(settled.Version, change.Wanted));
         }
@@ -139,8 +139,6 @@ internal sealed partial class MemberChanges(
         if (core.Role != RaftRole.Leader || core.Members != core.SettledMembers || !isKnown
             || (change.Basis != AnyVersion && change.Basis != core.Members.Version))
             return;
-        if (wanted.Incarnation == default)
-            wanted = wanted with { Incarnation = roster.ApplicantOf(wanted.Id) };
         bool isNew = !core.Members.TryFind(wanted.Id, out _);
         if (wanted.Incarnation == default || (isNew && _calmTicks < patience))
             return;

@@ -23,6 +23,9 @@ internal sealed class Roster(ReplicaIdentity self, RaftCore core, TimeProvider t
 
     public ReplicaIdentity Self => self;
 
+    /// <summary>The present timestamp, for <see cref="ApplicantOf"/>.</summary>
+    public long Now => time.GetTimestamp();
+
     /// <summary>The newest committed members.</summary>
     public Membership Settled => _settled;
 
@@ -74,9 +77,11 @@ internal sealed class Roster(ReplicaIdentity self, RaftCore core, TimeProvider t
         _applicants[replica.ReplicaId] = (replica.Incarnation, time.GetTimestamp());
 
     /// <summary>Returns the incarnation that has recently asked to join with this number; default for none.</summary>
-    public Guid ApplicantOf(byte id) =>
+    /// <param name="id">The number.</param>
+    /// <param name="since">It must have asked after this timestamp.</param>
+    public Guid ApplicantOf(byte id, long since = long.MinValue) =>
         _applicants.TryGetValue(id, out (Guid Incarnation, long At) applicant)
-        && time.GetElapsedTime(applicant.At) < Patience
+        && applicant.At > since && time.GetElapsedTime(applicant.At) < Patience
             ? applicant.Incarnation
             : default;
 

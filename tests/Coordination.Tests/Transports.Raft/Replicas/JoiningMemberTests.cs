@@ -79,6 +79,28 @@ public sealed class JoiningMemberTests
         await world.StopAllAsync();
     });
 
+    [Theory]
+    [InlineData(false, false), InlineData(false, true), InlineData(true, false), InlineData(true, true)]
+    public Task A_directory_that_was_lost_just_before_the_call_is_not_added(bool isObserver, bool callsLeader) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        world.Start(4, 1, 2, 3, 4);
+        await world.PassAsync(5_000);
+        await world.StopAsync(4, isLost: true);
+
+        byte called = callsLeader ? world.Leader : (byte)(world.Leader % 3 + 1);
+        Task adding = world.AddAsync(4, isObserver ? MemberRoles.Learner : MemberRoles.Joining, called);
+        await world.PassAsync(1_000);
+        world.Start(4, 1, 2, 3, 4);
+        await adding;
+        await world.PassAsync(2_000);
+
+        Assert.Equal("follower", world.Replicas[4].Ensemble.Mode);
+        await world.StopAllAsync();
+    });
+
     [Fact]
     public Task The_call_fails_if_the_new_member_loses_its_directory_while_it_catches_up() =>
         Simulation.RunAsync(1, async simulation =>

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
 using Microsoft.Extensions.Logging;
 
@@ -135,14 +136,21 @@ internal sealed class PeerLink(
         _hasDialledBeforeJoining = !self.Replica.HasJoined;
         // The host name is unknown at any other address. The certificate with which the replica has dialled counts too.
         _stream = IsConfigured && addresses.Contains(_address)
-            ? links.Security.Dial(socket, self, peer, _address, isStranger: links.IsStranger)
-            : links.Security.Dial(socket, self, peer, addresses[0], _seen?.Certificate, links.IsStranger);
+            ? links.Security.Dial(socket, self, peer, _address, isStranger: OnNewReplica)
+            : links.Security.Dial(socket, self, peer, addresses[0], _seen?.Certificate, OnNewReplica);
         socket.Blocking = false; // The link only writes from here on, and must not block other actors.
         _refusedAt = 0;
         _turn = turn; // The address works, so the next connection tries it first.
         _outage.End();
         PeerLog.Connected(links.Logger, self.Replica.ReplicaId, peer, _address);
         return true;
+    }
+
+    /// <summary>Reports where a replica without a cluster answers. Returns whether it is a stranger.</summary>
+    private bool OnNewReplica(ReplicaIdentity other)
+    {
+        links.Reached?.Invoke(other, _address);
+        return links.IsStranger(other);
     }
 
     /// <summary>

@@ -40,6 +40,9 @@ internal sealed record PeerLinks(
     /// </summary>
     public Func<ReplicaIdentity, bool> IsStranger { get; init; } = static _ => false;
 
+    /// <summary>Called with a replica without a cluster, and the address at which a link has reached it.</summary>
+    public Action<ReplicaIdentity, string>? Reached { get; init; }
+
     /// <summary>The reason why a connection was closed, for the log.</summary>
     public string Describe(Exception error)
     {

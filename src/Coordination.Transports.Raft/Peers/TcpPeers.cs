@@ -93,6 +93,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
             FindAddress = options.FindAddress,
             Discovered = id => _found.GetValueOrDefault(id),
             IsStranger = replica => _routes.GetValueOrDefault(replica.ReplicaId)?.LeadsTo(replica) == false,
+            Reached = OnReached,
         };
         if (Patience is { } patience)
             _links = _links with { Patience = patience };
@@ -232,6 +233,16 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
                 route.Link.Seen = seen;
             if (!route.LeadsTo(from))
                 Meet(from, seen);
+        }
+    }
+
+    // The successor of a lost member has its address. Behind a proxy or a second IP, it dials from another one.
+    private void OnReached(ReplicaIdentity replica, string address)
+    {
+        lock (_gate)
+        {
+            if (_strangers.TryGetValue(replica.ReplicaId, out var met) && met.Incarnation == replica.Incarnation)
+                met.Link.Seen = new Sighting(address, met.Link.Seen?.Certificate);
         }
     }
 

@@ -69,6 +69,28 @@ public sealed class NamesakeTests
         Assert.True(heard.First.IsCompleted);
     }
 
+    /// <summary>Linux dials from 127.0.0.1, where it does not listen.</summary>
+    [Fact]
+    public async Task At_the_address_of_the_member_it_is_answered_although_it_dials_from_another()
+    {
+        _members[1] = new RaftPeer(2, $"127.0.0.2:{FreePorts.Draw(1)[0]}");
+        await using TcpPeers first = StartFirst();
+        var heard = new RecordingReceiver();
+        await using TcpPeers successor = Start(_members, 2, heard);
+        successor.Send(1, Ping);
+        await _atFirst.NextMessageAsync();
+
+        for (int attempt = 0; attempt < 5_000 && !heard.First.IsCompleted; attempt++)
+        {
+            first.Answer(_atFirst.Sender, Ping);
+            first.Send(2, Ping);
+            await _atFirst.NextLossAsync();
+            _time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        Assert.True(heard.First.IsCompleted);
+    }
+
     private TcpPeers StartFirst()
     {
         TcpPeers first = Start(_members, 1, _atFirst);

@@ -228,9 +228,13 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
     /// <summary>Delivers what waits for its sink.</summary>
     public void Execute() => _delivery.Run();
 
-    /// <summary>Its sink has room again.</summary>
+    /// <summary>
+    /// Its sink has room again, so its client reads. That is a sign of life: no ping is taken while the sink is full.
+    /// </summary>
     public void Resume()
     {
+        lock (State.Gate)
+            Requests.RenewSession();
         if (TryEndPause())
             State.Scheduler.Post(this);
     }

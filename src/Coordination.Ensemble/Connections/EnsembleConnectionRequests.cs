@@ -200,8 +200,11 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         ReleaseParked();
     }
 
-    // A third-party client counts its time-out from the last answer, which may come long after the request.
-    private void RenewSession()
+    /// <summary>
+    /// Counts the session as heard. A third-party client counts its time-out from the last answer, which may come long
+    /// after the request.
+    /// </summary>
+    public void RenewSession()
     {
         if (connection is { Phase: ConnectionPhase.Open, Session: { } session })
             State.Sessions.MarkHeard(session);

@@ -171,6 +171,10 @@ public sealed partial class CoordinationServer : IAsyncDisposable
             Counters.CountExpired();
             connection.Abort();
         }
+
+        // While old answers arrive, a client of a closed connection does not move, and its session would expire.
+        ConnectionsThat(static one => one.TimeoutMs > 0 && one.OwesFor.TotalMilliseconds > one.TimeoutMs / 2)
+            .ForEach(static one => one.CloseWhenSent());
     }
 
     // A copy: a connection that is ended may remove itself at once.

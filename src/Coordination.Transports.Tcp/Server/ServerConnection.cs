@@ -133,8 +133,8 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
             if (answer.IsExpired)
                 return; // The client was told to disconnect, and must.
             Session = answer.Session;
+            _delay.End(); // First, as the server compares the delay with the time-out.
             TimeoutMs = answer.TimeoutMs;
-            _delay.End();
         }
     }
 

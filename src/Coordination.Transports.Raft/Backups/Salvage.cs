@@ -53,7 +53,7 @@ internal static class Salvage
         if (log.Last.Index == 0)
             throw new StorageException(StorageFault.Foreign, $"{survivor.Locate("")} has not got any data yet.");
         RestoredTree restored = RestoredTree.Load(directory, log, SnapshotCheck.Refuse, newest: null, told: null);
-        new TreeReplay(restored).Apply(log.After(restored.Header.Position).Span);
+        new TreeReplay(restored, background: null).Apply(log.After(restored.Header.Position));
         return restored.Tree;
     }
 }

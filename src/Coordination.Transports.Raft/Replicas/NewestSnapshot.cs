@@ -115,10 +115,10 @@ internal sealed class NewestSnapshot
         _tree = null;
         if (tree is null || TreeIndex == _position.Index || _committed.Result is not { } committed)
             return tree;
-        var replay = new TreeReplay(tree);
+        var replay = new TreeReplay(tree, _directory.Options.Background);
         return committed.TryRead(_position, TreeIndex, Apply) ? replay.Result : null;
 
-        void Apply(ReadOnlySpan<Entry> entries)
+        void Apply(ReadOnlyMemory<Entry> entries)
         {
             ThrowIfCancelled();
             replay.Apply(entries);

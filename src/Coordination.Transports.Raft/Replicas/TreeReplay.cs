@@ -1,25 +1,34 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using Coordination.Ensemble;
 using Coordination.Ensemble.Requests;
 using Coordination.Internal;
 using Coordination.Raft;
 using Coordination.Raft.Members;
+using Coordination.Transports.Raft.Internal;
 using Coordination.Transports.Raft.Storage;
+using Coordination.Tree;
 using Coordination.Tree.Commands;
+using Coordination.Work;
 
 namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>Applies entries to a restored tree that no ensemble has yet. So nobody gets answers or events.</summary>
+/// <remarks>One batch is decoded while the one before it is applied. Decoding is a third of the work.</remarks>
 /// <param name="restored">The tree.</param>
-internal sealed class TreeReplay(RestoredTree restored)
+/// <param name="background">The scheduler that decodes; null to do all on one thread.</param>
+internal sealed class TreeReplay(RestoredTree restored, IWorkScheduler? background)
 {
+    /// <summary>The number of entries in a batch. They take milliseconds, far longer than waking a thread.</summary>
+    public const int LargestBatch = 4_096;
+
     // The tree looks ahead for this many commands together.
     private const int MostAtOnce = 64;
 
     private readonly CallerCodec _callers = new();
-    private readonly LoggedCommand[] _commands = new LoggedCommand[MostAtOnce];
-    private readonly List<Change> _changes = [];
     private readonly List<Membership> _earlierMembers = [];
+    private List<LoggedCommand> _decoded = [];
+    private List<LoggedCommand> _spare = [];
     private SnapshotHeader _header = restored.Header;
     private long _timeMs = restored.Tree.LastTimeMs;
     private long _bytes;
@@ -30,19 +39,25 @@ internal sealed class TreeReplay(RestoredTree restored)
 
     /// <summary>Applies the next entries. The tree keeps no reference to their payloads.</summary>
     /// <exception cref="StorageException">A later version wrote an entry.</exception>
-    public void Apply(ReadOnlySpan<Entry> entries)
+    public void Apply(ReadOnlyMemory<Entry> entries)
     {
-        for (int at = 0; at < entries.Length; at += MostAtOnce)
-            Apply(Decode(entries.Slice(at, Math.Min(MostAtOnce, entries.Length - at))));
+        for (int at = 0; at < entries.Length; at += LargestBatch)
+        {
+            ReadOnlyMemory<Entry> batch = entries.Slice(at, Math.Min(LargestBatch, entries.Length - at));
+            var next = new Ahead<List<LoggedCommand>>(at == 0 ? null : background, () => Decode(batch.Span, _spare));
+            ApplyDecoded();
+            (_decoded, _spare) = (next.Result, _decoded);
+        }
+
+        ApplyDecoded();
         if (!entries.IsEmpty)
-            _header = _header with { Position = entries[^1].Position };
+            _header = _header with { Position = entries.Span[^1].Position };
     }
 
-    // Optimized immediately: the runtime would do so only after 64,000 entries.
+    // Optimized immediately, as the runtime counts calls, and each call has a whole batch.
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private ReadOnlySpan<LoggedCommand> Decode(ReadOnlySpan<Entry> entries)
+    private List<LoggedCommand> Decode(ReadOnlySpan<Entry> entries, List<LoggedCommand> into)
     {
-        int count = 0;
         foreach (ref readonly Entry entry in entries)
         {
             _bytes += entry.Payload.Length;
@@ -53,19 +68,28 @@ internal sealed class TreeReplay(RestoredTree restored)
             if (entry.Kind != EntryKind.Command || PlantedBugs.IsOn(PlantedBugs.ReplaysNothing))
                 continue;
             Command command = CommandEntry.Read(entry, _callers, out _);
-            _commands[count++] = new(CommandEntry.Stamp(command, entry.Index, restored.Origin, ref _timeMs), null);
+            into.Add(new(CommandEntry.Stamp(command, entry.Index, restored.Origin, ref _timeMs), null));
         }
 
-        return _commands.AsSpan(0, count);
+        return into;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)] // As above.
-    private void Apply(ReadOnlySpan<LoggedCommand> commands)
+    private void ApplyDecoded()
     {
-        ComingRequests.Tell(restored.Tree, commands);
-        foreach (ref readonly LoggedCommand logged in commands)
-            restored.Tree.Apply(logged.Command, _changes);
-        _changes.Clear();
+        // Locals, because the decoding thread writes to the cache line of the fields.
+        (ZnodeTree tree, List<Change> changes) = (restored.Tree, []);
+        for (ReadOnlySpan<LoggedCommand> rest = CollectionsMarshal.AsSpan(_decoded); !rest.IsEmpty;)
+        {
+            ReadOnlySpan<LoggedCommand> commands = rest[..Math.Min(MostAtOnce, rest.Length)];
+            rest = rest[commands.Length..];
+            ComingRequests.Tell(tree, commands);
+            foreach (ref readonly LoggedCommand logged in commands)
+                tree.Apply(logged.Command, changes);
+            changes.Clear();
+        }
+
+        _decoded.Clear();
     }
 
     private void Follow(in Entry entry)

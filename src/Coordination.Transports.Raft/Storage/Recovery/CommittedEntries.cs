@@ -23,7 +23,7 @@ internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<Se
     /// <param name="last">The last index to read, after the snapshot and at most <see cref="LastIndex"/>.</param>
     /// <param name="take">Gets the entries in their order. They and their payloads are valid until it returns.</param>
     /// <exception cref="StorageException">A segment cannot be read.</exception>
-    public bool TryRead(LogPosition snapshot, long last, Action<ReadOnlySpan<Entry>> take)
+    public bool TryRead(LogPosition snapshot, long last, Action<ReadOnlyMemory<Entry>> take)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(last, LastIndex);
         int at = segments.Count - 2;
@@ -32,22 +32,21 @@ internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<Se
         while (at > 0 && segments[at].State.Last.Index >= snapshot.Index)
             at--;
         var replay = new LogReplay(segments[at].State, capacity: 0);
+        var following = new LogReplay(default, capacity: 0);
         LogPosition taken = snapshot;
         byte[]? spare = null;
-        for (Ahead<SegmentScan>? next = Begin(at, spare); next is not null;)
+        for (Ahead<SegmentScan>? next = Begin(at, replay, spare); next is not null;)
         {
             SegmentScan segment = next.Result;
-            next = FinalIn(segments[++at].State) < last ? Begin(at, spare) : null;
-            replay.Add(segment, segment.Bytes);
+            at++;
             if (!segment.IsEnded || segment.LastBatch != segments[at].LastBatch || replay.State != segments[at].State)
                 return false;
 
             long final = Math.Min(FinalIn(replay.State), last);
+            next = final < last ? Begin(at, following.ContinueFrom(replay, final), spare) : null;
             if (final > taken.Index && !TryTake(replay, ref taken, final, take))
                 return false;
-            if (next is not null)
-                replay.KeepFrom(final);
-            spare = segment.Bytes;
+            (replay, following, spare) = (following, replay, segment.Bytes);
         }
 
         return taken.Index == last;
@@ -56,21 +55,25 @@ internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<Se
     // The commit index may be ahead of the last entry: see LogRecovery.ToLog.
     private static long FinalIn(in LogState state) => Math.Min(state.HardState.Commit, state.Last.Index);
 
-    private static bool TryTake(LogReplay replay, ref LogPosition taken, long final, Action<ReadOnlySpan<Entry>> take)
+    private static bool TryTake(LogReplay replay, ref LogPosition taken, long final, Action<ReadOnlyMemory<Entry>> take)
     {
-        ReadOnlySpan<Entry> entries = replay.Entries;
+        ReadOnlyMemory<Entry> entries = replay.Entries;
         long first = taken.Index + 1 - replay.FirstIndex;
 
         // Only a snapshot from another replica has no entry of its own in the log.
-        if (first < 0 || (first == 0 ? replay.State.NewerSnapshot : entries[(int)first - 1].Position) != taken)
+        if (first < 0 || (first == 0 ? replay.State.NewerSnapshot : entries.Span[(int)first - 1].Position) != taken)
             return false;
         entries = entries.Slice((int)first, (int)(final - taken.Index));
-        taken = entries[^1].Position;
+        taken = entries.Span[^1].Position;
         take(entries);
         return true;
     }
 
     // Never the newest segment, as its header has the last index. Opening the log replaces that segment meanwhile.
-    private Ahead<SegmentScan> Begin(int at, byte[]? spare) =>
-        new(directory.Options.Background, () => SegmentScan.Read(directory.Storage, segments[at], spare));
+    private Ahead<SegmentScan> Begin(int at, LogReplay into, byte[]? spare) => new(directory.Options.Background, () =>
+    {
+        SegmentScan segment = SegmentScan.Read(directory.Storage, segments[at], spare);
+        into.Add(segment, segment.Bytes);
+        return segment;
+    });
 }

@@ -51,15 +51,17 @@ internal sealed class LogReplay(LogState start, int capacity)
     }
 
     /// <summary>
-    /// Removes the entries before an index. The others get copies of their payloads, so the arrays of the segments can
-    /// be used again.
+    /// Begins anew with the state of another replay, and with its entries from an index on. These get copies of their
+    /// payloads, so the arrays of the segments can be used again.
     /// </summary>
-    public void KeepFrom(long index)
+    public LogReplay ContinueFrom(LogReplay before, long index)
     {
-        Span<Entry> kept = Entries.AsSpan((int)Math.Clamp(index - FirstIndex, 0, _count));
-        _count = 0;
-        foreach (Entry entry in kept)
+        (_state, _count) = (before._state, 0);
+        if (_entries.Length < before._entries.Length)
+            _entries = new Entry[before._entries.Length];
+        foreach (Entry entry in before.Entries.AsSpan((int)Math.Clamp(index - before.FirstIndex, 0, before._count)))
             _entries[_count++] = new Entry(entry.Index, entry.Term, entry.Kind, entry.Payload.ToArray());
+        return this;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

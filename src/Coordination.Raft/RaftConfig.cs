@@ -6,6 +6,9 @@ internal sealed record RaftConfig
     /// <summary>The default of <see cref="MostBytesKeptForMembers"/>.</summary>
     public const long DefaultBytesKeptForMembers = 256 << 20;
 
+    /// <summary>The default of <see cref="MostBytesKeptBehindSnapshot"/>.</summary>
+    public const long DefaultBytesKeptBehindSnapshot = 64 << 20;
+
     /// <summary>The number of this replica, from 1.</summary>
     public required byte Id { get; init; }
 
@@ -50,7 +53,7 @@ internal sealed record RaftConfig
     public int EntriesKeptBehindSnapshot { get; init; } = 10_000;
 
     /// <summary>The size limit of these entries, in bytes. Default: 64 MiB.</summary>
-    public long MostBytesKeptBehindSnapshot { get; init; } = 64 << 20;
+    public long MostBytesKeptBehindSnapshot { get; init; } = DefaultBytesKeptBehindSnapshot;
 
     /// <summary>
     /// The size limit of further entries that stay in memory for members that were sent a snapshot and have not caught

@@ -35,21 +35,24 @@ internal static class Salvage
                     $"{survivor.Locate("")} belongs to another cluster than {survivors[0].Locate("")}.");
             }
 
-            LogPosition last = ReadLog(directory).Last;
+            LogPosition last = ReadLog(directory, firstNeeded: long.MaxValue).Last;
             return (last.Term, last.Index);
         })!; // Not null: there are several.
     }
 
-    private static RecoveredLog ReadLog(DataDirectory directory)
+    private static RecoveredLog ReadLog(DataDirectory directory, long firstNeeded)
     {
         using DurableMark mark = DurableMark.Open(directory.Storage);
-        return LogRecovery.Read(directory, mark.Batch, firstNeeded: 0).ToLog();
+        return LogRecovery.Read(directory, mark.Batch, firstNeeded).ToLog();
     }
 
     private static ZnodeTree ReadTree(IStorage survivor)
     {
         using DataDirectory directory = DataDirectory.OpenJoined(survivor);
-        RecoveredLog log = ReadLog(directory);
+        LogPosition newest = directory.Snapshots.List() is [var position, ..] ? position : default;
+        RecoveredLog log = ReadLog(directory, newest.Index);
+        if (!log.Holds(newest)) // It has come from a leader, and was not installed.
+            log = ReadLog(directory, firstNeeded: 0);
         if (log.Last.Index == 0)
             throw new StorageException(StorageFault.Foreign, $"{survivor.Locate("")} has not got any data yet.");
         RestoredTree restored = RestoredTree.Load(directory, log, SnapshotCheck.Refuse, newest: null, told: null);

@@ -16,6 +16,7 @@ internal static class FirstCore
             Id = options.Replica,
             Incarnation = own.Incarnation,
             EntriesKeptBehindSnapshot = isAlone ? 0 : options.Snapshots.EntriesKept,
+            MostBytesKeptBehindSnapshot = options.Snapshots.BytesKept,
             MostBytesKeptForMembers = options.Snapshots.BytesKeptForMembers,
             IsAlone = isAlone,
 

@@ -18,17 +18,19 @@ internal sealed class NewestSnapshot
 {
     private readonly DataDirectory _directory;
     private readonly LogPosition _position;
-    private readonly int _entriesKept;
+    private readonly SnapshotPolicy _policy;
     private readonly bool _isAlone;
+    private readonly Ahead<List<SegmentHeader>> _segments;
     private readonly Ahead<CommittedEntries?> _committed;
     private readonly Ahead<string?> _loaded; // Its result is the fault of the snapshot.
     private readonly Ahead<RestoredTree?> _replayed;
     private RestoredTree? _tree; // Only until the replay, so that one that fails leaves no tree behind.
     private volatile bool _isCancelled;
 
-    private NewestSnapshot(DataDirectory directory, LogPosition position, int entriesKept, bool isAlone)
+    private NewestSnapshot(DataDirectory directory, LogPosition position, SnapshotPolicy policy, bool isAlone)
     {
-        (_directory, _position, _entriesKept, _isAlone) = (directory, position, entriesKept, isAlone);
+        (_directory, _position, _policy, _isAlone) = (directory, position, policy, isAlone);
+        _segments = new(background: null, () => SegmentChain.Find(directory).Segments);
         _committed = new(background: null, FindCommitted);
         _loaded = new(background: null, Load);
         _replayed = new(directory.Options.Background, Replay);
@@ -39,22 +41,22 @@ internal sealed class NewestSnapshot
     /// their changes to clients that return.
     /// </summary>
     private long TreeIndex => _committed.TryGet(out CommittedEntries? committed) && committed is not null
-        ? Math.Max(_position.Index, committed.LastIndex - _entriesKept)
+        ? Math.Max(_position.Index, KeptBefore(committed.LastIndex))
         : _position.Index;
 
     /// <summary>Begins to load, in the background if there is a scheduler. Returns null without a snapshot.</summary>
     /// <param name="directory">The directory of the replica.</param>
-    /// <param name="entriesKept">See <see cref="SnapshotPolicy.EntriesKept"/>.</param>
+    /// <param name="policy">Limits the entries that stay in memory.</param>
     /// <param name="isAlone">Whether there are no other replicas, which may need entries before the tree.</param>
-    public static NewestSnapshot? Begin(DataDirectory directory, int entriesKept, bool isAlone) =>
-        directory.Snapshots.List() is [var position, ..] ? new(directory, position, entriesKept, isAlone) : null;
+    public static NewestSnapshot? Begin(DataDirectory directory, SnapshotPolicy policy, bool isAlone) =>
+        directory.Snapshots.List() is [var position, ..] ? new(directory, position, policy, isAlone) : null;
 
     /// <summary>
     /// Opens the log. Much of it may lie before the tree. Those entries are kept only if the tree cannot be used.
     /// </summary>
     public WriteAheadLog OpenLog(out RecoveredLog recovered)
     {
-        WriteAheadLog log = WriteAheadLog.Open(_directory, out recovered, TreeIndex - (_isAlone ? 0 : _entriesKept));
+        WriteAheadLog log = WriteAheadLog.Open(_directory, out recovered, _isAlone ? TreeIndex : KeptBefore(TreeIndex));
         if (FindFor(recovered) is not null)
             return log;
 
@@ -81,6 +83,18 @@ internal sealed class NewestSnapshot
         _replayed.TryGet(out _);
     }
 
+    // The beginning of the entries that stay in memory before an index. 10,000 large writes would be gigabytes, so
+    // their size is limited too. It is counted in whole segments.
+    private long KeptBefore(long index)
+    {
+        long byCount = index - _policy.EntriesKept;
+        if (!_segments.TryGet(out List<SegmentHeader>? segments))
+            return byCount; // Opening the log reports the fault.
+        long first = segments.FindLastIndex(segment => segment.State.Last.Index < index)
+            - (_policy.BytesKept / _directory.Options.SegmentBytes);
+        return first < 0 ? byCount : Math.Clamp(segments[(int)first].State.Last.Index + 1, byCount, index);
+    }
+
     private void ThrowIfCancelled()
     {
         if (_isCancelled)
@@ -103,7 +117,7 @@ internal sealed class NewestSnapshot
     // have no room for one.
     private CommittedEntries? FindCommitted()
     {
-        List<SegmentHeader> segments = SegmentChain.Find(_directory).Segments;
+        List<SegmentHeader> segments = _segments.Result;
         using IStorageFile? file = _directory.Snapshots.Open(_position);
         long mostBytes = (file?.Length ?? 0) + ((long)segments.Count * _directory.Options.SegmentBytes);
         return _isAlone || _directory.Storage.FreeBytes >= mostBytes ? new(_directory, segments) : null;

@@ -111,7 +111,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         NewestSnapshot? newest = null;
         try
         {
-            newest = NewestSnapshot.Begin(directory, options.Snapshots.EntriesKept, isAlone: options.Peers.Count == 0);
+            newest = NewestSnapshot.Begin(directory, options.Snapshots, isAlone: options.Peers.Count == 0);
             if (options.RefuseDamagedSnapshot)
                 SnapshotCheck.RequireOlderWhole(directory.Snapshots);
             replica = new RunningReplica(options, directory, peers, storage.Random);

@@ -42,6 +42,12 @@ internal sealed record SnapshotPolicy(
     /// <summary>The number of new entries after which a lull is used. <see cref="For"/> sets it.</summary>
     public long EntriesInLull { get; private init; }
 
+    /// <summary>The number of znodes that these limits are for. <see cref="For"/> sets it.</summary>
+    public int Znodes { get; private init; }
+
+    /// <summary>The size limit of <see cref="EntriesKept"/>, in bytes.</summary>
+    public long BytesKept { get; init; } = RaftConfig.DefaultBytesKeptBehindSnapshot;
+
     /// <inheritdoc cref="RaftConfig.MostBytesKeptForMembers" />
     public long BytesKeptForMembers { get; init; } = RaftConfig.DefaultBytesKeptForMembers;
 

@@ -26,7 +26,7 @@ public sealed class LongLogTests
     {
         ReplicaUnderTest world = await FillAsync(simulation);
         using DataDirectory directory = DataDirectory.Open(world.Disk, 1, new StorageOptions());
-        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, Kept, isAlone));
+        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, Seldom, isAlone));
 
         using WriteAheadLog log = newest.OpenLog(out RecoveredLog recovered);
 
@@ -38,6 +38,20 @@ public sealed class LongLogTests
         Assert.InRange(tree.ReplayedBytes, (Znodes - (2 * Kept)) * DataBytes, 2 * Znodes * DataBytes);
     });
 
+    [Theory, InlineData(true), InlineData(false)]
+    public Task Few_large_entries_are_limited_by_their_size(bool isAlone) => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        using DataDirectory directory = DataDirectory.Open(world.Disk, 1, StorageWorld.Options());
+        var policy = new SnapshotPolicy { BytesKept = 4 * StorageWorld.SegmentBytes };
+        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, policy, isAlone));
+
+        using WriteAheadLog log = newest.OpenLog(out RecoveredLog recovered);
+
+        Assert.NotNull(newest.FindFor(recovered));
+        Assert.InRange(recovered.Entries.Sum(entry => entry.Payload.Length), Kept * DataBytes, 2 * policy.BytesKept);
+    });
+
     [Theory]
     [InlineData(true, 0, 3 * Kept)]
     [InlineData(false, Znodes, 2 * Znodes)]
@@ -47,7 +61,7 @@ public sealed class LongLogTests
         ReplicaUnderTest world = await FillAsync(simulation);
         world.Disk.FreeBytes = Znodes * DataBytes;
         using DataDirectory directory = DataDirectory.Open(world.Disk, 1, StorageWorld.Options());
-        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, Kept, isAlone));
+        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, Seldom, isAlone));
 
         using WriteAheadLog log = newest.OpenLog(out RecoveredLog recovered);
 
@@ -74,7 +88,7 @@ public sealed class LongLogTests
             }
         }
 
-        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, Kept, isAlone: true));
+        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, Seldom, isAlone: true));
         using WriteAheadLog opened = newest.OpenLog(out RecoveredLog recovered);
 
         Assert.Null(newest.FindFor(recovered));

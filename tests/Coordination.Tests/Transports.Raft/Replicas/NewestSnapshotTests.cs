@@ -43,7 +43,7 @@ public sealed class NewestSnapshotTests
         using DataDirectory directory = DataDirectory.Open(world.Disk, 1, new StorageOptions());
         IReadOnlyList<LogPosition> snapshots = directory.Snapshots.List();
         NewestSnapshot newest =
-            Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, entriesKept: 10, isAlone: false));
+            Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, new(EntriesKept: 10), isAlone: false));
 
         using WriteAheadLog log = newest.OpenLog(out RecoveredLog recovered);
 
@@ -58,7 +58,7 @@ public sealed class NewestSnapshotTests
         using DataDirectory directory = DataDirectory.Open(world.Disk, 1, new StorageOptions());
         LogPosition position = directory.Snapshots.List()[0];
         NewestSnapshot newest =
-            Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, entriesKept: 10, isAlone: true));
+            Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, new(EntriesKept: 10), isAlone: true));
         using IStorageFile file = Assert.IsAssignableFrom<IStorageFile>(directory.Snapshots.Open(position));
 
         newest.Cancel();

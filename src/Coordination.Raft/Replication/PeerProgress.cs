@@ -5,6 +5,8 @@ namespace Coordination.Raft.Replication;
 /// <summary>The leader's knowledge about another member.</summary>
 internal sealed class PeerProgress(byte id, long next)
 {
+    private const int MostRepeatedBytes = 1 << 10;
+
     private MessagesInFlight _inFlight = new();
 
     public byte Id { get; } = id;
@@ -22,6 +24,12 @@ internal sealed class PeerProgress(byte id, long next)
 
     /// <summary>Whether a probe is unanswered. Then nothing is sent before an answer or a sign of life.</summary>
     public bool IsWaiting { get; set; }
+
+    /// <summary>
+    /// Whether the unanswered probe is too large to be repeated with its entries. A member with a stalled disk answers
+    /// each heartbeat, and would get the same entries for each tick and each read index.
+    /// </summary>
+    public bool HasLargeProbe { get; private set; }
 
     /// <summary>
     /// Whether the leader must ask the member for its last entry even if the window is full. The member answers
@@ -51,6 +59,7 @@ internal sealed class PeerProgress(byte id, long next)
         if (State == ProgressState.Probe)
         {
             IsWaiting = true;
+            HasLargeProbe |= bytes > MostRepeatedBytes;
             return;
         }
 
@@ -63,7 +72,7 @@ internal sealed class PeerProgress(byte id, long next)
     /// <param name="canFollow">Whether the leader's memory has all later entries.</param>
     public void Matches(long index, bool canFollow)
     {
-        IsWaiting = false;
+        IsWaiting = HasLargeProbe = false;
         Match = Math.Max(Match, index);
         Next = Math.Max(Next, Match + 1);
         _inFlight.Answer(index);
@@ -87,7 +96,7 @@ internal sealed class PeerProgress(byte id, long next)
             Probe(Match + 1);
         else
             Next = Math.Max(Match + 1, Math.Min(previous, hint + 1));
-        IsWaiting = false;
+        IsWaiting = HasLargeProbe = false;
     }
 
     /// <summary>Asks the member again for its last entry.</summary>
@@ -95,7 +104,7 @@ internal sealed class PeerProgress(byte id, long next)
     {
         State = ProgressState.Probe;
         Next = Math.Max(Match + 1, next);
-        IsWaiting = false;
+        IsWaiting = HasLargeProbe = false;
         _inFlight.Clear();
     }
 
@@ -118,7 +127,7 @@ internal sealed class PeerProgress(byte id, long next)
         hash.Add(Id);
         hash.Add(Match);
         hash.Add(Next);
-        hash.Add(((int)State << 4)
+        hash.Add(((int)State << 5) | (HasLargeProbe ? 16 : 0)
             | (NeedsLog ? 8 : 0) | (IsActive ? 4 : 0) | (IsWaiting ? 2 : 0) | (MustAsk ? 1 : 0));
         hash.Add(Round);
         hash.Add(ToldCommit);

@@ -103,6 +103,8 @@ internal static class Replicator
             return false;
         }
 
+        if (peer is { State: ProgressState.Probe, HasLargeProbe: true })
+            return Send(state, peer, default);
         if (peer.State == ProgressState.Probe)
             return Send(state, peer, state.Log.SliceOf(peer.Next, state.Config.MostBytesPerMessage));
 

@@ -31,8 +31,10 @@ internal sealed class Backlog(long mostBytes)
     /// <summary>Notes that entries were applied, or replaced by a snapshot. Any thread may call this.</summary>
     public void Remove(long bytes) => Interlocked.Add(ref _bytes, -bytes);
 
-    /// <summary>Whether the core must not get this input. Heartbeats and votes always pass.</summary>
+    /// <summary>
+    /// Whether the core must not get this input. Heartbeats and votes always pass. A request without entries does not,
+    /// because its answer would make the leader send the ignored ones again at once.
+    /// </summary>
     public bool Refuses(RaftInput input) =>
-        input is RaftInput.Receive { Message: AppendRequest { Entries.IsEmpty: false } }
-        && Volatile.Read(ref _bytes) >= mostBytes;
+        input is RaftInput.Receive { Message: AppendRequest } && Volatile.Read(ref _bytes) >= mostBytes;
 }

@@ -51,6 +51,9 @@ internal sealed class MemberWorld(Simulation simulation)
     /// <inheritdoc cref="ReplicaUnderTest.AppliesOn" />
     public IWorkScheduler? AppliesOn { get; set; }
 
+    /// <inheritdoc cref="ReplicaUnderTest.WritesOn" />
+    public IWorkScheduler? WritesOn { get; set; }
+
     /// <summary>
     /// Answers <see cref="RaftReplicaOptions.FindPeers"/> for a replica, from its next start on; null for no discovery.
     /// </summary>
@@ -95,6 +98,7 @@ internal sealed class MemberWorld(Simulation simulation)
 
         machine.FeatureLevel = FeatureLevel;
         machine.AppliesOn = AppliesOn;
+        machine.WritesOn = WritesOn;
         machine.Configure = options =>
         {
             options.FindPeers = Registry is { } registry ? token => registry(id, token) : null;

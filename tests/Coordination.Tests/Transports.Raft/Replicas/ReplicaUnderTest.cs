@@ -49,8 +49,8 @@ internal sealed class ReplicaUnderTest(Simulation simulation, byte id = 1, TimeP
     /// <summary>What commands are applied on from the next start on; null for the simulation.</summary>
     public IWorkScheduler? AppliesOn { get; set; }
 
-    /// <summary>What the disk is written on; null for the simulation.</summary>
-    public IWorkScheduler? WritesOn { get; init; }
+    /// <summary>What the disk is written on from the next start on; null for the simulation.</summary>
+    public IWorkScheduler? WritesOn { get; set; }
 
     /// <summary>What files of the log are prepared on; null to make each when it is needed.</summary>
     public IWorkScheduler? PreparesOn { get; init; }

@@ -67,7 +67,11 @@ internal sealed record RaftConfig
     public bool IsAlone { get; init; }
 
     /// <summary>
-    /// The number of committed entries that a learner may lack when it becomes a voter. Default: 1,000.
+    /// The number of committed entries that a learner may lack when it becomes a voter. Under load a distant one
+    /// always lacks thousands. Default: 20,000.
     /// </summary>
-    public int MostEntriesBehindToVote { get; init; } = 1_000;
+    public int MostEntriesBehindToVote { get; init; } = 20_000;
+
+    /// <summary>The size limit of these entries, in bytes. All writes may wait for them. Default: 4 MiB.</summary>
+    public long MostBytesBehindToVote { get; init; } = 4 << 20;
 }

@@ -87,23 +87,26 @@ internal sealed class RaftCore
     public long Stable => _state.Writes.StableIndex;
 
     /// <summary>
-    /// Whether this member leads, and a majority of the voters among the given members has answered recently. Such
-    /// members could continue without the others.
+    /// Whether this member leads, and a majority of the voters among the given members has answered recently and has
+    /// nearly all entries. Such members could continue without the others.
     /// </summary>
     public bool HearsMajorityOf(ReadOnlySpan<Member> members)
     {
-        int silent = 0;
+        if (_state.Leading is not { } leading)
+            return false;
+        int missing = 0;
         int voters = 0;
         foreach (Member member in members)
         {
             if (!member.Roles.HasFlag(MemberRoles.Voter))
                 continue;
             voters++;
-            if (member.Id != _state.Self && _state.Leading?.Find(member.Id) is not { IsActive: true })
-                silent++;
+            bool isReady = member.Id == _state.Self
+                || (leading.Find(member.Id) is { IsActive: true } && Changes.HasNearlyAll(_state, leading, member.Id));
+            missing += isReady ? 0 : 1;
         }
 
-        return _state.Leading is not null && silent < (voters + 1) / 2;
+        return missing < (voters + 1) / 2;
     }
 
     /// <summary>

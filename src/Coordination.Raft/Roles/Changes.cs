@@ -53,6 +53,18 @@ internal static class Changes
             Transfers.StepDown(state, leading);
     }
 
+    /// <summary>
+    /// Whether writes would wait only briefly for a member. It is compared with the committed entries, because many
+    /// clients may always have thousands of others under way.
+    /// </summary>
+    public static bool HasNearlyAll(CoreState state, LeaderState leading, byte id)
+    {
+        long match = leading.Find(id)?.Match ?? 0;
+        long behind = Math.Max(0, state.Log.Commit - match);
+        return match > 0 && behind < state.Config.MostEntriesBehindToVote
+            && state.Log.FindKept(state.Log.Commit, (int)behind, state.Config.MostBytesBehindToVote) <= match;
+    }
+
     private static void Promote(CoreState state, LeaderState leading, Membership current)
     {
         Member[] members = current.Members.ToArray();
@@ -70,13 +82,6 @@ internal static class Changes
 
         if (isAny)
             Leading.Add(state, leading, EntryKind.Members, MembershipCodec.Encode(current.To(members)));
-    }
-
-    // Compared with the committed entries, because many clients may always have thousands of others under way.
-    private static bool HasNearlyAll(CoreState state, LeaderState leading, byte id)
-    {
-        long enough = state.Log.Commit - state.Config.MostEntriesBehindToVote;
-        return leading.Find(id)?.Match > Math.Max(0, enough);
     }
 
     private static RefusalReason? Refuses(CoreState state, ReadOnlySpan<Member> members)

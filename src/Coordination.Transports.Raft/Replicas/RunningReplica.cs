@@ -145,7 +145,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             throw new InvalidOperationException("The cluster of this replica is not founded yet.");
         using LongWait waiting = new LongWaits(_options.TimeProvider).Begin(() => Log.ChangeWaits(
             _logger, wanted.Id, LongWaits.Patience.TotalSeconds, wanted.Roles == MemberRoles.Leaving
-                ? "Too few of the other members are connected to the leader."
+                ? "Too few of the other members are connected to the leader and have caught up."
                 : "The member must run and be reachable, and most members must be connected to the leader."));
         await changes.WantAsync(wanted, cancellationToken).ConfigureAwait(false);
     }

@@ -194,6 +194,7 @@ internal sealed class SimulatedNetwork(Simulation simulation)
             {
                 link.IsBroken = true;
                 _links.Remove(to);
+                ShowClose(to);
             }
         }
 
@@ -218,16 +219,19 @@ internal sealed class SimulatedNetwork(Simulation simulation)
             if (!network._stations.Remove(this))
                 return;
             foreach (Station station in network._stations.ToArray())
-            {
-                if (!network._cuts.Contains((id, station.Id)))
-                    station.Time.Post(new ActionWorkItem(() => station.Receiver?.OnUnreachable(id)), TimeSpan.Zero);
-            }
+                ShowClose(station);
         }
 
         public ValueTask DisposeAsync()
         {
             Receiver = null;
             return default;
+        }
+
+        private void ShowClose(Station to)
+        {
+            if (!network._cuts.Contains((id, to.Id)))
+                to.Time.Post(new ActionWorkItem(() => to.Receiver?.OnUnreachable(id)), TimeSpan.Zero);
         }
     }
 }

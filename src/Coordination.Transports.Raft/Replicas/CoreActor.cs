@@ -130,6 +130,7 @@ internal sealed class CoreActor(
     private void Tick()
     {
         _hasTicked = true;
+        parts.Links.Tick(core, _self, parts.Peers);
         exchanges.Ask(core, parts.Peers);
         levels.Tick();
         levels.Raise(core);

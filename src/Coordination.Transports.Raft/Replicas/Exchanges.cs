@@ -50,7 +50,6 @@ internal sealed class Exchanges(
     private readonly Queue<(long At, long Seen)> _history = new();
 
     private readonly List<(AttachSessionRequest Attach, Zxid Zxid)> _moved = [];
-    private readonly SilentLinks _links = new();
     private readonly SleepGuard _sleeps = new(ensemble.Held, (long)(patience.TotalSeconds * time.TimestampFrequency));
     private int _ticks;
     private long _seen;
@@ -73,7 +72,6 @@ internal sealed class Exchanges(
         while (now - _history.Peek().At > LongestLag * _patience)
             _leastApplied = Math.Max(_leastApplied, _history.Dequeue().Seen);
         Settle();
-        _links.Tick(core, self, peers);
         if (core.Leader == 0 && core.Members.IsVoter(self))
             return;
         var ping = new PeerMessage.Ping(core.Term, now, level, Serves: !ensemble.IsSuspended);
@@ -113,7 +111,6 @@ internal sealed class Exchanges(
     {
         if (pong.SentAt > Now)
             return; // The ping was sent before this machine rebooted and reset its clock.
-        _links.OnAnswer(peer);
         _answered[peer] = Math.Max(_answered[peer], pong.SentAt);
         Prove(core, core.Leader == self ? core.Commit : pong.Commit);
     }

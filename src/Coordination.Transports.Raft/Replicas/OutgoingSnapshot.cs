@@ -16,7 +16,6 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="time">The clock.</param>
 internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorageFile file, TimeProvider time)
 {
-    private const int PartBytes = 1 << 20;
     private const int MostUnconfirmedParts = 4;
 
     // Heartbeats wait behind the parts. This is well below an election time-out at the default tick.
@@ -24,6 +23,11 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
 
     private readonly long _begun = time.GetTimestamp();
     private long _sentBytes;
+
+    /// <summary>See <see cref="PartSizes"/>.</summary>
+    public int PartBytes { get; init; } = PartSizes.MostBytes;
+
+    public long Term => term;
 
     public LogPosition Position => position;
 
@@ -40,7 +44,7 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
     /// <summary>
     /// Whether the next answer follows the check of a large snapshot. That takes seconds for a million znodes.
     /// </summary>
-    public bool AwaitsCheck => Bytes > PartBytes && Bytes - ConfirmedBytes <= PartBytes;
+    public bool AwaitsCheck => Bytes > PartSizes.MostBytes && Bytes - ConfirmedBytes <= PartBytes;
 
     /// <summary>As many parts as pass in <see cref="LongestQueue"/> at the speed so far, and at least one.</summary>
     private int Window => (int)Math.Clamp(

@@ -31,6 +31,7 @@ internal sealed class PeerInbox(
 
     public void OnMessage(ReplicaIdentity from, PeerMessage message)
     {
+        parts.Links.OnMessage(from.ReplicaId, message);
         if (message is PeerMessage.Greeting greeting)
         {
             Greet(from, greeting);

@@ -11,6 +11,8 @@ internal sealed class ReplicaParts
 
     public IReplicaObserver? Observer { get; init; }
 
+    public SilentLinks Links { get; } = new();
+
     public CoreActor Core { get; set; } = null!; // Not null once the parts begin, like those below.
 
     public WriterActor Writer { get; set; } = null!;

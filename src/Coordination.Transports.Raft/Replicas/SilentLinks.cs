@@ -1,12 +1,13 @@
 using Coordination.Raft;
 using Coordination.Raft.Members;
+using Coordination.Raft.Messages;
 using Coordination.Transports.Raft.Peers;
 
 namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
 /// Replaces connections over which no question has been answered for long. A proxy acknowledges bytes itself, so TCP
-/// reports nothing if they never arrive behind it. Only the core's thread uses this class.
+/// reports nothing if they never arrive behind it.
 /// </summary>
 internal sealed class SilentLinks
 {
@@ -14,8 +15,20 @@ internal sealed class SilentLinks
     private const int MostTicks = 600;
 
     private readonly int[] _ticks = new int[byte.MaxValue + 1];
+    private readonly bool[] _hasAnswered = new bool[byte.MaxValue + 1];
 
-    public void OnAnswer(byte peer) => _ticks[peer] = 0;
+    /// <summary>Notes a message of another replica. Any thread may call this.</summary>
+    /// <remarks>
+    /// Pings can stay unanswered for the whole transfer of a snapshot: the follower may not know its leader yet, or the
+    /// leader may have no majority without this follower. A new connection would make the transfer begin again. So
+    /// other answers count too, also those of strangers. Each part but the first one answers a request.
+    /// </remarks>
+    public void OnMessage(byte peer, PeerMessage message)
+    {
+        if (message is PeerMessage.Pong or PeerMessage.Core { Message: HeartbeatAnswer }
+            or PeerMessage.SnapshotPart { Offset: > 0 })
+            Volatile.Write(ref _hasAnswered[peer], true);
+    }
 
     /// <summary>A leader expects answers of all, a follower of its leader, and any other replica of anybody.</summary>
     public void Tick(RaftCore core, byte self, IPeers peers)
@@ -23,7 +36,8 @@ internal sealed class SilentLinks
         foreach (Member member in core.Members.Members)
         {
             bool isAsked = member.Id != self && (core.Leader == self || core.Leader == 0 || core.Leader == member.Id);
-            _ticks[member.Id] = isAsked ? _ticks[member.Id] + 1 : 0;
+            bool hasAnswered = Interlocked.Exchange(ref _hasAnswered[member.Id], false);
+            _ticks[member.Id] = isAsked && !hasAnswered ? _ticks[member.Id] + 1 : 0;
             if (_ticks[member.Id] < MostTicks)
                 continue;
             _ticks[member.Id] = 0;

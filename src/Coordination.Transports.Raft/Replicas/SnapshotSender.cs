@@ -30,6 +30,7 @@ internal sealed partial class SnapshotSender(
     private const int MostDoublings = 5;
 
     private readonly Dictionary<byte, OutgoingSnapshot> _sendings = [];
+    private readonly PartSizes _sizes = new(time);
 
     // The number of transfers to a replica that took too long. Each of them doubles the patience for the next one.
     // Otherwise a replica with a slow connection or a slow disk would begin again for ever.
@@ -102,6 +103,7 @@ internal sealed partial class SnapshotSender(
 
         _requests = 0;
         _sendings.Add(peer, sending);
+        _sizes.OnBegun(peer, sending);
         Continue(peer, sending, 0);
     }
 
@@ -110,7 +112,7 @@ internal sealed partial class SnapshotSender(
         try
         {
             OutgoingSnapshot? newest = files.List().Where(position => position.Index >= logStart)
-                .Select(position => TryOpen(term, position)).FirstOrDefault(found => found is not null);
+                .Select(position => TryOpen(peer, term, position)).FirstOrDefault(found => found is not null);
             if (newest is null && time.GetElapsedTime(_requestedAt) >= Patience * (1 << _requests))
                 RequestSnapshot(); // One was missed, or the start has gone past it. Without writes none becomes due.
             return newest;
@@ -122,11 +124,13 @@ internal sealed partial class SnapshotSender(
         }
     }
 
-    private OutgoingSnapshot? TryOpen(long term, LogPosition position)
+    private OutgoingSnapshot? TryOpen(byte peer, long term, LogPosition position)
     {
         try
         {
-            return files.Open(position) is { } file ? new OutgoingSnapshot(term, position, file, time) : null;
+            return files.Open(position) is { } file
+                ? new OutgoingSnapshot(term, position, file, time) { PartBytes = _sizes.For(peer, term) }
+                : null;
         }
         catch (StorageException error) when (error.Fault == StorageFault.Failed && !error.LacksHandles)
         {

@@ -113,11 +113,4 @@ public sealed class SlowSnapshotTests
             }
         }
     }
-
-    /// <summary>Waits before it writes what has come of a snapshot.</summary>
-    private sealed class SlowReceipt(SimulatedTimeProvider time, TimeSpan delay) : IWorkScheduler
-    {
-        public void Post(IThreadPoolWorkItem item) =>
-            time.Post(item, item is SnapshotReceiver ? delay : TimeSpan.Zero);
-    }
 }

@@ -98,6 +98,7 @@ internal sealed partial class SnapshotReceiver(
 
     private bool TryInstall(SnapshotFileWriter file, byte peer, PeerMessage.SnapshotPart part)
     {
+        Volatile.Write(ref _checked, null); // A new term may have made the core ignore it. It would be a third tree.
         RestoredTree? tree =
             RestoredTree.TryLoad(file.File, part.Position, files.Cluster, out string? fault, isOver: () => IsOver);
         if (tree is not null)

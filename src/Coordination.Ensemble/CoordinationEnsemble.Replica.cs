@@ -54,6 +54,9 @@ public sealed partial class CoordinationEnsemble
     /// </summary>
     internal void Suspend() => Change(static state => state.Suspend());
 
+    /// <summary>Like <see cref="Suspend"/>. Returns false if the exclusion is not free in time.</summary>
+    internal bool TrySuspend(TimeSpan longestWait) => TryChange(longestWait, static state => state.Suspend());
+
     /// <summary>Disconnects all clients. They may come back at once.</summary>
     internal void Disconnect() => Change(static state => state.Connections.CloseAll(CloseReason.Disconnected));
 
@@ -64,8 +67,9 @@ public sealed partial class CoordinationEnsemble
     internal void ExpectHeardElsewhere(TimeSpan patience) =>
         Change(state => state.Sessions.HeardElsewhere = patience);
 
-    /// <summary>See <see cref="ServedSessions.LetGo"/>.</summary>
-    internal void LetGo(List<(AttachSessionRequest Attach, Zxid Zxid)> moved) => Change(state =>
+    /// <summary>See <see cref="ServedSessions.LetGo"/>. Returns false if the exclusion is not free in time.</summary>
+    internal bool TryLetGo(IEnumerable<(AttachSessionRequest Attach, Zxid Zxid)> moved, TimeSpan longestWait) =>
+        TryChange(longestWait, state =>
     {
         foreach ((AttachSessionRequest attach, Zxid zxid) in moved)
             state.Sessions.LetGo(attach, zxid);
@@ -166,15 +170,24 @@ public sealed partial class CoordinationEnsemble
     /// <summary>Writes the members to <c>/zookeeper/config</c>, unless they are there.</summary>
     internal void Publish(ReadOnlyMemory<byte> members) => Change(state => Reconfiguration.Publish(state, members));
 
-    private void Change(Action<ServingState> change)
+    private void Change(Action<ServingState> change) => TryChange(Timeout.InfiniteTimeSpan, change);
+
+    private bool TryChange(TimeSpan longestWait, Action<ServingState> change)
     {
+        if (!_state.Gate.TryEnter(longestWait))
+            return false;
         EnsembleConnection? woken;
-        lock (_state.Gate)
+        try
         {
             change(_state);
             woken = _state.TakeWoken();
         }
+        finally
+        {
+            _state.Gate.Exit();
+        }
 
         _state.Wake(woken);
+        return true;
     }
 }

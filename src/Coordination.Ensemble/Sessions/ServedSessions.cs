@@ -256,6 +256,8 @@ internal sealed class ServedSessions
     /// </summary>
     public void LetGo(in AttachSessionRequest attach, Zxid zxid)
     {
+        if (zxid <= _state.Tree.LastZxid)
+            return; // The command was applied meanwhile, and the session may have come back.
         _leaving[(attach.Session, attach.Password)] = zxid;
         if (_sessions.TryGetValue(attach.Session, out ServedSession? session)
             && _state.Tree.TryGetSession(attach.Session, out SessionRecord? known) && known.Password == attach.Password)

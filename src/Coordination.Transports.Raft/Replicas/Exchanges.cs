@@ -49,7 +49,8 @@ internal sealed class Exchanges(
     // The last index seen at each tick, back to the longest lag.
     private readonly Queue<(long At, long Seen)> _history = new();
 
-    private readonly List<(AttachSessionRequest Attach, Zxid Zxid)> _moved = [];
+    private readonly List<(long Index, (AttachSessionRequest, Zxid) Command)> _moved = [];
+    private readonly BriefWaits _waits = new(patience / 40); // Half a tick.
     private readonly SleepGuard _sleeps = new(ensemble.Held, (long)(patience.TotalSeconds * time.TimestampFrequency));
     private int _ticks;
     private long _seen;
@@ -71,6 +72,8 @@ internal sealed class Exchanges(
         _history.Enqueue((now, _seen));
         while (now - _history.Peek().At > LongestLag * _patience)
             _leastApplied = Math.Max(_leastApplied, _history.Dequeue().Seen);
+        _waits.OnTick();
+        LetGo();
         Settle();
         if (core.Leader == 0 && core.Members.IsVoter(self))
             return;
@@ -160,20 +163,23 @@ internal sealed class Exchanges(
     {
         if (origin.Replica != self && origin.Replica != 0
             && CommandCodec.TryReadAttach(entry.Payload[EntryOrigin.Length..], out AttachSessionRequest attach))
-            _moved.Add((attach, cluster.ZxidAt(entry.Index)));
+            _moved.Add((entry.Index, (attach, cluster.ZxidAt(entry.Index))));
         _seen = entry.Index;
     }
 
     /// <summary>
-    /// Disconnects the sessions that committed entries move to other replicas, before these entries are applied.
+    /// Disconnects the sessions that committed entries move to other replicas, before these entries are applied. If the
+    /// ensemble is busy, a later tick does it.
     /// </summary>
     public void LetGo()
     {
         if (_moved.Count == 0)
             return;
-        ActorThread.HandOn(); // The ensemble may be busy.
-        ensemble.LetGo(_moved);
-        _moved.Clear();
+
+        // Applying disconnects them too. So proofs go on counting even if the core never gets the ensemble.
+        _moved.RemoveAll(move => move.Index <= Applied().Index);
+        if (_moved.Count > 0 && _waits.Try(wait => ensemble.TryLetGo(_moved.Select(move => move.Command), wait)))
+            _moved.Clear();
     }
 
     private void Prove(RaftCore core, long commit)
@@ -195,25 +201,26 @@ internal sealed class Exchanges(
         _sleeps.Renew(applied.Term);
         if (applied.Index < _leastApplied)
             return;
-        while (_awaited.TryPeek(out (long ProvenAt, long Commit) next) && next.Commit <= _seen)
-            ServeUntil(_awaited.Dequeue().ProvenAt + _patience);
+        while (_awaited.TryPeek(out (long ProvenAt, long Commit) next) && next.Commit <= _seen
+            && (_moved.Count == 0 || next.Commit < _moved[0].Index) && TryServeUntil(next.ProvenAt + _patience))
+            _awaited.Dequeue();
     }
 
     /// <summary>
     /// After a long time without a proof, the leader may have ended this replica's sessions. So their clients must
     /// connect again, even if they were idle and no call has found the replica unproven.
     /// </summary>
-    private void ServeUntil(long timestamp)
+    /// <returns>False if the ensemble is too busy for that. The proof must then wait.</returns>
+    private bool TryServeUntil(long timestamp)
     {
-        if (_servesUntil != 0 && Now - _servesUntil > _patience / 2 && !ensemble.IsSuspended)
-        {
-            ActorThread.HandOn(); // The ensemble may be busy.
-            ensemble.Suspend();
-        }
+        if (_servesUntil != 0 && Now - _servesUntil > _patience / 2 && !ensemble.IsSuspended
+            && !_waits.Try(ensemble.TrySuspend))
+            return false;
 
         // A new member has not answered yet, so the proof of the new quorum may be older than the last one.
         _servesUntil = Math.Max(_servesUntil, timestamp);
         ensemble.ServeUntil(_servesUntil);
+        return true;
     }
 
     /// <summary>

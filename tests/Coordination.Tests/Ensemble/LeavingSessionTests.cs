@@ -27,7 +27,7 @@ public sealed class LeavingSessionTests
     public void Its_client_is_not_served_here_until_the_move_is_applied()
     {
         var move = new AttachSessionRequest(_known.Session, _known.Password, Replica: 3);
-        _ensemble.Ensemble.LetGo([(move, new Zxid(3))]);
+        LetGo(move);
 
         Log.Commit(_ensemble.Ensemble);
         Assert.Equal([nameof(CloseReason.Disconnected)], _returning.Sink.Told);
@@ -41,10 +41,27 @@ public sealed class LeavingSessionTests
     [Fact]
     public void A_move_with_the_wrong_password_keeps_nobody_out()
     {
-        _ensemble.Ensemble.LetGo([(new AttachSessionRequest(_known.Session, default, Replica: 3), new Zxid(3))]);
+        LetGo(new AttachSessionRequest(_known.Session, default, Replica: 3));
 
         Log.Commit(_ensemble.Ensemble);
 
         Assert.Equal(["connected"], _returning.Sink.Told);
     }
+
+    [Fact]
+    public void Late_news_of_a_move_do_not_disconnect_a_client_that_has_come_back()
+    {
+        var move = new AttachSessionRequest(_known.Session, _known.Password, Replica: 3);
+        Log.TryOrder(Coordination.Ensemble.ServingState.CommandOf(move), origin: null, out _, out _);
+        ClientUnderTest later = _ensemble.Reconnect(_known);
+        Log.Commit(_ensemble.Ensemble);
+
+        LetGo(move);
+        Log.Commit(_ensemble.Ensemble);
+
+        Assert.Equal(["connected"], later.Sink.Told);
+    }
+
+    private void LetGo(AttachSessionRequest move) =>
+        Assert.True(_ensemble.Ensemble.TryLetGo([(move, new Zxid(3))], Timeout.InfiniteTimeSpan));
 }

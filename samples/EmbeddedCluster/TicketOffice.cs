@@ -33,7 +33,8 @@ internal sealed class TicketOffice
             before = _sold.Count;
         while (true)
         {
-            await _news.WaitAsync();
+            if (!await _news.WaitAsync(TimeSpan.FromMinutes(1)))
+                throw new TimeoutException("No ticket was sold for a minute. The processes print their errors above.");
             lock (_gate)
             {
                 string? seller = _sold.Skip(before).GroupBy(sale => sale.Seller)

@@ -60,6 +60,7 @@ internal sealed record SnapshotPolicy(
         long size = Math.Max(znodes, snapshotBytes / BytesPerZnode);
         return this with
         {
+            Znodes = znodes,
             Entries = Math.Max(Entries, (long)(ShareOfTree * size)),
             EntriesInLull = Math.Max(Entries, (long)((ShareInLull ?? ShareOfTree) * size)),
             Bytes = Math.Max(Bytes, (long)(ShareOfTree * snapshotBytes)),

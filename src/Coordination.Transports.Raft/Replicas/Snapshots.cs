@@ -29,7 +29,7 @@ internal sealed class Snapshots(
 
     // The pace also ends when the tree has gained this multiple of the limit in znodes. That is a tenth of a large tree
     // of small znodes, and a tree seldom grows so fast. A start reads a znode from a snapshot faster than from the log.
-    // Filling 1,000,000 znodes takes about 5 % longer this way, and a start after it 0.2 s less.
+    // Filling 1,000,000 znodes takes about 7 % longer this way, and a start after it 0.2 s less.
     private const double GrowthWhileTaking = 0.2;
 
     // A start that finds this multiple of the limit writes its first snapshot at full speed.
@@ -41,7 +41,6 @@ internal sealed class Snapshots(
     private SnapshotPolicy _limits = policy.For(restored.Stored.ZnodeCount, restored.Stored.ContentBytes);
     private long _entries = restored.Header.Position.Index - restored.Stored.Index;
     private long _bytes = restored.ReplayedBytes;
-    private int _znodes = restored.Stored.ZnodeCount; // Of the tree that the limits are for.
     private double _share = Draw(random);
 
     /// <summary>The last applied entry.</summary>
@@ -100,16 +99,12 @@ internal sealed class Snapshots(
         MeasureTree();
     }
 
-    private void MeasureTree()
-    {
-        _znodes = ensemble.ZnodeCount;
-        _limits = policy.For(_znodes, ensemble.ContentBytes);
-    }
+    private void MeasureTree() => _limits = policy.For(ensemble.ZnodeCount, ensemble.ContentBytes);
 
     private bool HasGrownBy(double share) => _entries >= _limits.Entries * share || _bytes >= _limits.Bytes * share;
 
     private bool IsOutrun() =>
-        HasGrownBy(PatienceWhileTaking) || ensemble.ZnodeCount - _znodes >= _limits.Entries * GrowthWhileTaking;
+        HasGrownBy(PatienceWhileTaking) || ensemble.ZnodeCount - _limits.Znodes >= _limits.Entries * GrowthWhileTaking;
 
     // The log has grown while an earlier process kept the pace. If each process began that pace anew, a replica that is
     // killed again and again would finish no snapshot, and each start would need more time and memory.

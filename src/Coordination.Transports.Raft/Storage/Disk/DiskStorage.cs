@@ -24,7 +24,7 @@ internal sealed class DiskStorage(string root) : IStorage
     public static SafeFileHandle OpenHandle(string path, FileMode mode) =>
         File.OpenHandle(path, mode, FileAccess.ReadWrite, Shared);
 
-    /// <summary>Returns the free room on the disk of a directory; 0 if it is unknown.</summary>
+    /// <summary>Returns the free room on the disk of a directory, in bytes; 0 if it is unknown.</summary>
     public static long FreeBytesIn(string directory)
     {
         try

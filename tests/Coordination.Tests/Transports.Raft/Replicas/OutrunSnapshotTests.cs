@@ -1,4 +1,5 @@
 using Coordination.Testing;
+using Coordination.Tests.Transports.Raft.Backups;
 using Coordination.Tests.Transports.Raft.Storage;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Work;
@@ -27,9 +28,7 @@ public sealed class OutrunSnapshotTests
             Configure = options => options.Snapshots = new SnapshotPolicy(Entries: Limit),
         };
         await using RunningReplica replica = world.Start();
-        await using CoordinationClient client = await CoordinationClient.ConnectAsync(
-            new ReplicaTransport(replica.Ensemble),
-            new CoordinationClientOptions { TimeProvider = simulation.TimeProvider, Random = simulation.Random });
+        await using CoordinationClient client = await BackupWorld.ConnectAsync(simulation, replica);
 
         await Task.WhenAll(Enumerable.Range(0, creates + sets).Select(Task (i) => i < creates
             ? client.CreateAsync($"/z{i}").AsTask()

@@ -53,4 +53,5 @@ internal static class EventIds
     public const int SendingStopped = 5065;
     public const int ReceivingStopped = 5066;
     public const int SnapshotOutdated = 5067;
+    public const int AwaitsMajority = 5068;
 }

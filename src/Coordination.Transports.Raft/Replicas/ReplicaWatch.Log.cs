@@ -33,6 +33,13 @@ internal sealed partial class ReplicaWatch
         public static partial void Behind(ILogger logger, byte self, long seconds, byte leader, long applied);
 
         [LoggerMessage(
+            EventIds.AwaitsMajority,
+            LogLevel.Warning,
+            "Replica {Self} leads, and has taken no write for {Seconds} s. It waits until most of the voting members "
+            + "have caught up with its log.")]
+        public static partial void AwaitsMajority(ILogger logger, byte self, long seconds);
+
+        [LoggerMessage(
             EventIds.DiskHangs,
             LogLevel.Warning,
             "Replica {Self} has waited {Seconds} s for its disk to write and sync entry {Index}.")]

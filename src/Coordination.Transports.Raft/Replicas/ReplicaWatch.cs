@@ -71,7 +71,9 @@ internal sealed partial class ReplicaWatch(
 
         if (!IsDue(ref _suspended, ensemble.IsSuspended, interval, LongSuspension))
             return;
-        if (core.Leader is > 0 and byte leader)
+        if (core.Leader == self && core.Commit < stable && parts.Applier.Applied >= core.Commit)
+            Log.AwaitsMajority(logger, self, (long)_suspended.TotalSeconds);
+        else if (core.Leader is > 0 and byte leader)
             Log.Behind(logger, self, (long)_suspended.TotalSeconds, leader, parts.Applier.Applied);
         else
             Log.Leaderless(logger, self, (long)_suspended.TotalSeconds);

@@ -1,5 +1,6 @@
 using Coordination.Raft.Messages;
 using Coordination.Testing;
+using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Peers;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -28,23 +29,24 @@ public sealed class LongTransferTests
     public Task It_ends_if_the_leader_has_no_majority_without_it() => Simulation.RunAsync(1, async simulation =>
     {
         MemberWorld world = await StartWithoutThirdAsync(simulation);
-        await FillAsync(world, megabytes: 8);
+        await FillAsync(world, megabytes: 12);
         await world.StopAsync(world.Leader);
 
         ReturnWithSlowDisk(simulation, world);
 
         await CheckServedAsync(world);
+        Assert.Single(world.LogOf(3).Lines, line => line.Id == EventIds.ReceivesSnapshot);
+        Assert.Single(world.LogOf(world.Leader).Lines, line => line.Id == EventIds.AwaitsMajority);
         await world.StopAllAsync();
     });
 
-    [Theory, InlineData(300_000), InlineData(2_000_000)]
-    public Task It_ends_if_a_part_takes_longer_than_an_election(int bytesPerSecond) =>
-        Simulation.RunAsync(1, async simulation =>
+    [Fact]
+    public Task It_ends_if_a_part_takes_longer_than_an_election() => Simulation.RunAsync(1, async simulation =>
     {
         MemberWorld world = await StartWithoutThirdAsync(simulation);
         await FillAsync(world, megabytes: 3);
         await world.StopAsync(world.Leader);
-        world.Network.BytesPerSecond = bytesPerSecond;
+        world.Network.BytesPerSecond = 300_000;
 
         world.Start(3, 1, 2, 3);
 

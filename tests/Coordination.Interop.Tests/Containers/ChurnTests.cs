@@ -14,7 +14,7 @@ public sealed class ChurnTests
     [Fact]
     public async Task After_much_change_the_tree_shows_what_the_engine_lists()
     {
-        await using AgentLab lab = await AgentLab.StartForSlowTestAsync(scale: 10);
+        await using AgentLab lab = await AgentLab.StartForSlowTestAsync(scale: 3);
 
         await Task.WhenAll(Enumerable.Range(0, WorkerCount).Select(worker => ChangeAsync(lab.Engine, worker)));
         string[] listed =

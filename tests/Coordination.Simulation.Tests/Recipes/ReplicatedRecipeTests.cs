@@ -59,6 +59,10 @@ public sealed class ReplicatedRecipeTests
     }
 
     [Fact]
+    public Task Short_sessions_of_replicas_that_are_cut_off_do_not_end_early() => Sweep.RunAsync(
+        "Short sessions above replicas", 5, ShortSessionWorld.RunAsync, World.Options, quickSeeds: 1);
+
+    [Fact]
     public Task Clients_above_five_replicas_keep_every_promise()
     {
         TestScale.SkipIfQuick();

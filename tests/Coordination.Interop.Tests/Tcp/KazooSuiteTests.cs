@@ -23,7 +23,7 @@ public sealed class KazooSuiteTests
         ["jaasuser"] = "jaas_password",
     };
 
-    // They take a minute or two; one that hangs is to be told of all the same.
+    // They take a minute or two. kazoo_on_ours.py limits each single test.
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(15);
 
     // Of pytest.

@@ -4,6 +4,10 @@ using System.Security.Cryptography.X509Certificates;
 namespace Coordination.Transports.Tcp.Tls;
 
 /// <summary>The requirements for the other end of a connection, before anything else is sent.</summary>
+/// <remarks>
+/// With a certificate of the client, TLS sessions are not resumed. A ticket of OpenSSL keeps that certificate without
+/// the authorities that came with it, so a server that knows only the root would refuse it.
+/// </remarks>
 internal static class TlsHandshake
 {
     public static SslServerAuthenticationOptions For(TlsServerOptions options)
@@ -15,6 +19,7 @@ internal static class TlsHandshake
             ServerCertificate = chain is null ? own : null,
             ServerCertificateContext = chain,
             ClientCertificateRequired = options.ClientCertificates != ClientCertificateMode.None,
+            AllowTlsResume = options.ClientCertificates == ClientCertificateMode.None,
             CertificateChainPolicy = PolicyFor(options.ClientAuthorities),
             CertificateRevocationCheckMode = X509RevocationMode.NoCheck,
             RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
@@ -32,6 +37,7 @@ internal static class TlsHandshake
             TargetHost = options.TargetHost ?? host,
             ClientCertificates = own is null || chain is not null ? null : [own],
             ClientCertificateContext = chain,
+            AllowTlsResume = own is null,
             CertificateChainPolicy = PolicyFor(options.Authorities),
             CertificateRevocationCheckMode = X509RevocationMode.NoCheck,
         };

@@ -1,0 +1,71 @@
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
+using Coordination.Transports.Tcp.Tls;
+
+namespace Coordination.Tests.Transports.Tcp.Tls;
+
+/// <summary>
+/// .NET tries to resume a TLS session if the server has a host name. The certificates are then not sent again.
+/// </summary>
+public sealed class RepeatedHandshakeTests
+{
+    private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(ClientCertificateMode.None)]
+    [InlineData(ClientCertificateMode.Want)]
+    [InlineData(ClientCertificateMode.Need)]
+    public async Task A_certificate_of_an_intermediate_authority_is_accepted_every_time(ClientCertificateMode mode)
+    {
+        using var root = new TestAuthority();
+        using var below = new TestAuthority(root);
+        string name = $"{mode}.test";
+        using X509Certificate2 issued = below.Issue($"CN={name}");
+        CertificateChains.Add(issued, below.Authorities);
+        var server = new TlsServerOptions
+        {
+            Certificate = () => issued,
+            ClientCertificates = mode,
+            ClientAuthorities = () => root.Authorities,
+        };
+        var client = new TlsClientOptions
+        {
+            Certificate = mode == ClientCertificateMode.None ? null : () => issued,
+            Authorities = () => root.Authorities,
+        };
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+
+        for (byte round = 0; round < 4; round++)
+        {
+            SslClientAuthenticationOptions options = TlsHandshake.For(client, name);
+            options.AllowTlsResume = true; // As in other clients.
+            Task<byte> received = ReceiveAsync(listener, options);
+            await Task.WhenAll(SendAsync(listener, TlsHandshake.For(server), round), received);
+
+            Assert.Equal(round, await received);
+        }
+    }
+
+    private static async Task SendAsync(TcpListener listener, SslServerAuthenticationOptions options, byte value)
+    {
+        using TcpClient connection = await listener.AcceptTcpClientAsync(Cancelled);
+        await using var stream = new SslStream(connection.GetStream());
+        await stream.AuthenticateAsServerAsync(options, Cancelled);
+        await stream.WriteAsync(new[] { value }, Cancelled);
+    }
+
+    // The ticket for the next handshake arrives before the byte.
+    private static async Task<byte> ReceiveAsync(TcpListener listener, SslClientAuthenticationOptions options)
+    {
+        using var connection = new TcpClient();
+        await connection.ConnectAsync((IPEndPoint)listener.LocalEndpoint, Cancelled);
+        await using var stream = new SslStream(connection.GetStream());
+        await stream.AuthenticateAsClientAsync(options, Cancelled);
+        byte[] value = new byte[1];
+        await stream.ReadExactlyAsync(value, Cancelled);
+        return value[0];
+    }
+}

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
@@ -134,10 +135,9 @@ internal sealed class PeerLink(
         socket.SendTimeout = socket.ReceiveTimeout = (int)links.Patience.TotalMilliseconds;
         PeerHello self = links.Self();
         _hasDialledBeforeJoining = !self.Replica.HasJoined;
-        // The host name is unknown at any other address. The certificate with which the replica has dialled counts too.
         _stream = IsConfigured && addresses.Contains(_address)
             ? links.Security.Dial(socket, self, peer, _address, isStranger: OnNewReplica)
-            : links.Security.Dial(socket, self, peer, addresses[0], _seen?.Certificate, OnNewReplica);
+            : links.Security.Dial(socket, self, peer, addresses[0], IsKnown, OnNewReplica);
         socket.Blocking = false; // The link only writes from here on, and must not block other actors.
         _refusedAt = 0;
         _turn = turn; // The address works, so the next connection tries it first.
@@ -145,6 +145,14 @@ internal sealed class PeerLink(
         PeerLog.Connected(links.Logger, self.Replica.ReplicaId, peer, _address);
         return true;
     }
+
+    /// <summary>
+    /// Whether a certificate counts at an address that was not configured, although it lacks the configured host. The
+    /// other replica must have dialled with it, or it must have the host that <c>FindPeers</c> has named.
+    /// </summary>
+    private bool IsKnown(X509Certificate2 certificate) =>
+        certificate.RawDataMemory.Span.SequenceEqual(_seen?.Certificate)
+        || (_address == links.Discovered(peer) && certificate.MatchesHostname(PeerAddress.HostOf(_address)));
 
     /// <summary>Reports where a replica without a cluster answers. Returns whether it is a stranger.</summary>
     private bool OnNewReplica(ReplicaIdentity other)

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Transports.Tcp.Tls;
 
@@ -25,20 +26,18 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
     /// <param name="self">The hello of this replica.</param>
     /// <param name="peer">The number of the other replica.</param>
     /// <param name="address">The address of the other replica. The certificate must name its host.</param>
-    /// <param name="seenWith">
-    /// The certificate with which the other replica has dialled; null for none. This one need not name the host.
-    /// </param>
+    /// <param name="isKnown">Whether a certificate need not name that host; null if each must.</param>
     /// <param name="isStranger">Whether a replica is not the member with its number; null to accept each.</param>
     /// <exception cref="IOException">
     /// The other side is not the expected replica, or one side could not authenticate itself.
     /// </exception>
     public Stream Dial(
-        Socket socket, PeerHello self, byte peer, string address, byte[]? seenWith = null,
+        Socket socket, PeerHello self, byte peer, string address, Func<X509Certificate2, bool>? isKnown = null,
         Func<ReplicaIdentity, bool>? isStranger = null)
     {
         Stream stream = new PeerStream(socket);
         if (tls is not null)
-            stream = Secure(stream, secured => secured.AuthenticateAsClient(OptionsFor(tls, address, seenWith)));
+            stream = Secure(stream, secured => secured.AuthenticateAsClient(OptionsFor(tls, address, isKnown)));
         try
         {
             // A stranger with a cluster may have replaced the member, unknown to this replica.
@@ -85,7 +84,8 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
             $"the other side closed the connection; perhaps it is a proxy or another replica, or {doubt}", closed);
     }
 
-    private static SslClientAuthenticationOptions OptionsFor(PeerTlsOptions tls, string address, byte[]? seenWith)
+    private static SslClientAuthenticationOptions OptionsFor(
+        PeerTlsOptions tls, string address, Func<X509Certificate2, bool>? isKnown)
     {
         SslClientAuthenticationOptions options = TlsHandshake.For(
             new TlsClientOptions
@@ -95,11 +95,11 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
                 Authorities = tls.Authorities,
             },
             PeerAddress.HostOf(address));
-        if (seenWith is null || tls.TargetHost is not null) // A common name is right at every address.
+        if (isKnown is null || tls.TargetHost is not null) // A common name is right at every address.
             return options;
         options.RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
         {
-            if (certificate is not null && certificate.GetRawCertData().AsSpan().SequenceEqual(seenWith))
+            if (certificate is X509Certificate2 shown && isKnown(shown))
                 errors &= ~SslPolicyErrors.RemoteCertificateNameMismatch;
             if (errors != SslPolicyErrors.None) // The result false would not name the fault.
                 throw new AuthenticationException($"The remote certificate is invalid: {errors}");

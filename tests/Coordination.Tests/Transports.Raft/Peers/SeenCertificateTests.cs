@@ -75,6 +75,28 @@ public sealed class SeenCertificateTests : IDisposable
         Assert.False(await IsAnsweredAsync(known: null));
     }
 
+    /// <summary>All members have moved, so none can dial the other at a stored address.</summary>
+    [Theory]
+    [InlineData("CN=left.test", false, true)]
+    [InlineData("CN=other.test", true, true)]
+    [InlineData("CN=other.test", false, false)]
+    public async Task At_a_discovered_address_a_certificate_has_that_host_or_the_stored_one(
+        string subject, bool hasAddress, bool isAccepted)
+    {
+        using X509Certificate2 shown =
+            _authority.Issue(subject, hasAddress ? [IPEndPoint.Parse(_members[1].Address).Address] : []);
+        var (atFirst, atSecond) = (new RecordingReceiver(), new RecordingReceiver());
+        await using TcpPeers first = Start(1, [_members[0]], () => _first, targetHost: null, atFirst);
+        await using TcpPeers second = Start(2, [_members[1]], () => shown, targetHost: null, atSecond);
+        first.Connect(new Membership([new Member(2, IncarnationOf(2), MemberRoles.Voter, "left.test:1")]));
+        first.Suggest([_members[1]]);
+        Task loss = atFirst.NextLossAsync();
+
+        first.Send(2, Ping);
+
+        Assert.Equal(isAccepted, await Task.WhenAny(atSecond.First, loss) != loss);
+    }
+
     private static Guid IncarnationOf(byte id) => new(id, 0, 0, new byte[8]);
 
     private async Task<bool> IsAnsweredAsync(

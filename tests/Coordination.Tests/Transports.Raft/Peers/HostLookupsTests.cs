@@ -43,6 +43,29 @@ public sealed class HostLookupsTests
         }
     }
 
+    [Fact]
+    public void The_last_answer_is_used_while_the_server_is_away_but_not_after_it_has_denied_the_name()
+    {
+        var threads = new LaterThreads();
+        SocketError? fault = null;
+        var lookups = new HostLookups(
+            threads, TimeSpan.Zero, _ => fault is null ? [IPAddress.Loopback] : throw new SocketException((int)fault));
+        Assert.Throws<SocketException>(() => lookups.Find("far"));
+        threads.Run();
+        IPAddress[] known = lookups.Find("far");
+
+        Assert.Equal(known, lookups.Find("far"));
+        fault = SocketError.TryAgain;
+        threads.Run();
+        Assert.Equal(known, lookups.Find("far"));
+
+        Assert.Equal(known, lookups.Find("far"));
+        fault = SocketError.HostNotFound;
+        threads.Run();
+        Assert.Equal(fault, Assert.Throws<SocketException>(() => lookups.Find("far")).SocketErrorCode);
+        Assert.Throws<SocketException>(() => lookups.Find("far"));
+    }
+
     private sealed class LaterThreads : IWorkScheduler
     {
         private readonly Queue<IThreadPoolWorkItem> _posted = new();

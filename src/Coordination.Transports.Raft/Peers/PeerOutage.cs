@@ -2,7 +2,7 @@ namespace Coordination.Transports.Raft.Peers;
 
 /// <summary>
 /// Decides when the log is told that another replica cannot be reached. A replica that is starting or restarting cannot
-/// be reached for a moment, so only a longer outage is worth a warning, and only one.
+/// be reached for a moment, so only a longer outage is worth a warning.
 /// </summary>
 internal sealed class PeerOutage(TimeProvider time)
 {
@@ -42,13 +42,14 @@ internal sealed class PeerOutage(TimeProvider time)
     {
         _failedAt = time.GetTimestamp();
         _since ??= _failedAt;
-        _isRefused |= isRefused;
+        if (isRefused && !_isRefused)
+            (_isRefused, _isTold) = (true, false);
         bool isNew = _reasons.GetValueOrDefault(address) != reason;
         _reasons[address] = reason;
         return isNew;
     }
 
-    /// <summary>Whether the outage has become worth a warning. True once for each outage.</summary>
+    /// <summary>Whether the outage is worth a warning. True once, and again at its first refusal.</summary>
     public bool TakeWarning()
     {
         if (_isTold || _since is not { } since || (!_isRefused && time.GetElapsedTime(since) < Patience))

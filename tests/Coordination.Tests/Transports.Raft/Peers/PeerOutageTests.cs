@@ -57,5 +57,18 @@ public sealed class PeerOutageTests
         Assert.False(_outage.TakeWarning());
     }
 
+    [Fact]
+    public void A_replica_that_returns_with_another_secret_is_one_more_warning()
+    {
+        _outage.Fail("a:1", "no route");
+        Pass(10);
+        Assert.True(_outage.TakeWarning());
+
+        _outage.Fail("a:1", "another secret", isRefused: true);
+        Assert.True(_outage.TakeWarning());
+        _outage.Fail("a:1", "another secret", isRefused: true);
+        Assert.False(_outage.TakeWarning());
+    }
+
     private void Pass(int seconds) => _time.Advance(TimeSpan.FromSeconds(seconds));
 }

@@ -9,6 +9,7 @@ namespace Coordination.Samples.Server;
 internal static class FlagFault
 {
     private const string File = "the path of an existing file";
+    private const string Authorities = "the path of a PEM file with certificates";
     private const string Folder = "the path of an existing directory";
     private const string Milliseconds = "a whole number of milliseconds from 1";
     private const string Limit = "a whole number from 0";
@@ -24,7 +25,7 @@ internal static class FlagFault
         ["--accepted-peer-secret-file"] = File,
         ["--peer-tls-cert"] = File,
         ["--peer-tls-key"] = File,
-        ["--peer-tls-ca"] = File,
+        ["--peer-tls-ca"] = Authorities,
         ["--backup"] = "the path of a file",
         ["--restore"] = File,
         ["--import"] = Folder,
@@ -37,7 +38,7 @@ internal static class FlagFault
         ["--four-letter-words"] = "four-letter words with commas between",
         ["--tls-cert"] = File,
         ["--tls-key"] = File,
-        ["--tls-ca"] = File,
+        ["--tls-ca"] = Authorities,
         ["--tls-client-auth"] = "none, want or need",
         ["--sasl-user"] = "NAME=PASSWORD, with each name once",
         ["--sasl-super"] = "the name of a SASL user",

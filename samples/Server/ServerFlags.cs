@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using Coordination.Ensemble;
 using Coordination.Transports.InMemory;
 using Coordination.Transports.Raft;
@@ -41,11 +42,11 @@ internal sealed class ServerFlags
     private int? _tlsPort;
     private string? _certificate;
     private string? _key;
-    private string? _authorities;
+    private Func<X509Certificate2Collection>? _authorities;
     private ClientCertificateMode _clientCertificates;
     private string? _peerCertificate;
     private string? _peerKey;
-    private string? _peerAuthorities;
+    private Func<X509Certificate2Collection>? _peerAuthorities;
 
     private ServerFlags(ILogger logger, bool isDurable)
     {
@@ -116,7 +117,7 @@ internal sealed class ServerFlags
     /// <summary>Warns of flags for TLS that protect nothing.</summary>
     public void WarnOfUnusedTls(ILogger logger)
     {
-        if (_tlsPort is null && ((_key ?? _authorities) is not null || _clientCertificates != default))
+        if (_tlsPort is null && (_key is not null || _authorities is not null || _clientCertificates != default))
             logger.LogWarning("--tls-key, --tls-ca and --tls-client-auth have no effect without --tls-port.");
     }
 
@@ -183,7 +184,7 @@ internal sealed class ServerFlags
             && Is(own.AcceptedPeerSecret = File.ReadAllText(value).Trim()),
         "--peer-tls-cert" => CanRead(value) && Is(_peerCertificate = value),
         "--peer-tls-key" => CanRead(value) && Is(_peerKey = value),
-        "--peer-tls-ca" => CanRead(value) && Is(_peerAuthorities = value),
+        "--peer-tls-ca" => File.Exists(value) && Is(_peerAuthorities = AuthorityFile.TryOpen(value)),
         "--backup" => value.Length > 0 && Is(Stored.Backup = value),
         "--restore" => CanRead(value) && Is(Stored.Restored = value),
         "--import" => Directory.Exists(value) && Is(Stored.Imported = value),
@@ -193,7 +194,7 @@ internal sealed class ServerFlags
         "--four-letter-words" => TryAllow(value.Split(',')),
         "--tls-cert" => CanRead(value) && Is(_certificate = value),
         "--tls-key" => CanRead(value) && Is(_key = value),
-        "--tls-ca" => CanRead(value) && Is(_authorities = value),
+        "--tls-ca" => File.Exists(value) && Is(_authorities = AuthorityFile.TryOpen(value)),
         "--tls-client-auth" => value is "none" or "want" or "need"
             && Enum.TryParse(value, ignoreCase: true, out _clientCertificates),
         "--sasl-user" => TryAddUser(value),
@@ -260,6 +261,8 @@ internal sealed class ServerFlags
     {
         if (Stored.HasSeveralSources)
             return "--restore, --import and --salvage exclude each other.";
+        if (Stored is { ImportedLog: not null, Imported: null })
+            return "--import-log is of no use without --import.";
         int tickMs = _tickMs ?? UsualTickMs;
         if (Durable is { Peers.Count: > 0 } replica)
         {
@@ -272,7 +275,7 @@ internal sealed class ServerFlags
             if (!TrySecure(replica))
                 return "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of use only together.";
         }
-        else if ((_peerCertificate ?? _peerKey ?? _peerAuthorities) is not null)
+        else if ((_peerCertificate ?? _peerKey) is not null || _peerAuthorities is not null)
         {
             return "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of no use without --peers.";
         }
@@ -316,14 +319,13 @@ internal sealed class ServerFlags
     {
         if (_peerCertificate is null && _peerKey is null && _peerAuthorities is null)
             return true;
-        if (_peerCertificate is null || _peerKey is null || _peerAuthorities is not { } authorities)
+        if (_peerCertificate is null || _peerKey is null || _peerAuthorities is null)
             return false;
-        PemCertificate.ReadAuthorities(authorities); // An unreadable file is a wrong flag.
         var certificate = new PemCertificate(_peerCertificate, _peerKey, _logger);
         replica.PeerTls = new PeerTlsOptions
         {
             Certificate = () => certificate.Current,
-            Authorities = () => PemCertificate.ReadAuthorities(authorities),
+            Authorities = _peerAuthorities,
         };
         return true;
     }
@@ -341,7 +343,6 @@ internal sealed class ServerFlags
 
     private CoordinationServerOptions MakeTlsServer(int port, PemCertificate certificate)
     {
-        string? authorities = _authorities;
         var options = new CoordinationServerOptions
         {
             EndPoint = new IPEndPoint(_address, port),
@@ -353,7 +354,7 @@ internal sealed class ServerFlags
             {
                 Certificate = () => certificate.Current,
                 ClientCertificates = _clientCertificates,
-                ClientAuthorities = authorities is null ? null : () => PemCertificate.ReadAuthorities(authorities),
+                ClientAuthorities = _authorities,
             },
         };
         options.FourLetterWords.Clear();

@@ -93,6 +93,25 @@ public sealed class ServerFlagsTests
     }
 
     [Fact]
+    public void The_logs_of_ZooKeeper_alone_are_no_source()
+    {
+        ServerFlags.Parse(["--data", "d", "--import-log", "."], out string? fault);
+
+        Assert.Equal("--import-log is of no use without --import.", fault);
+    }
+
+    [Theory, InlineData("--tls-ca"), InlineData("--peer-tls-ca")]
+    public void A_file_of_authorities_without_a_certificate_is_a_wrong_flag(string flag)
+    {
+        DirectoryInfo folder = WriteCertificate(out _, out string key);
+
+        ServerFlags.Parse(["--data", "d", flag, key], out string? fault);
+
+        folder.Delete(recursive: true);
+        Assert.StartsWith($"{flag} is '{key}'", fault, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_damaged_snapshot_ends_the_start() =>
         Assert.True(Assert.IsType<RaftReplicaOptions>(Parse("--data", "d").Ensemble).RefuseDamagedSnapshot);
 

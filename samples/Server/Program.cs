@@ -47,6 +47,12 @@ try
         ClientPorts.RequireFree(flags); // Once the replica has started, the directory cannot be filled again.
     if (flags.Ensemble is RaftReplicaOptions durable)
         await flags.Stored.FillAsync(durable.Directory, log);
+    if (flags.Stored.HasSource && stopping.Asked.IsSet)
+    {
+        log.LogWarning("The directory is filled, but the replica was not started. You can still fill it again.");
+        return stopping.Status;
+    }
+
     await using ServedEnsemble served = ServedEnsemble.Start(flags.Ensemble);
     flags.WarnOfUnauthenticatedPeers(logs.CreateLogger<ServerFlags>());
     flags.WarnOfUnusedTls(logs.CreateLogger<ServerFlags>());

@@ -25,6 +25,9 @@ internal sealed class ImportedTree(ulong pathSeed)
     /// <summary>The latest time of any znode or transaction.</summary>
     public long TimeMs { get; set; }
 
+    /// <summary>The highest zxid in the stats of the snapshot.</summary>
+    public long NewestInSnapshot { get; private set; }
+
     /// <summary>The znodes whose ACL is in no file. They allow nothing.</summary>
     public IReadOnlyCollection<string> WithoutAcl => _withoutAcl;
 
@@ -52,6 +55,7 @@ internal sealed class ImportedTree(ulong pathSeed)
     public bool TryAdd(string path, in ZnodeContent content, int acl, in PersistedStat stat)
     {
         TimeMs = Math.Max(TimeMs, Math.Max(stat.CtimeMs, stat.MtimeMs));
+        NewestInSnapshot = Math.Max(NewestInSnapshot, Math.Max(stat.Mzxid, stat.Pzxid));
         if (path.Length == 0)
         {
             Store.Plant(Make("", content, PathHash.Root(pathSeed), ZnodeStore.RootSlot, acl, stat));

@@ -34,8 +34,8 @@ internal sealed partial class ZooKeeperImport
         [LoggerMessage(
             EventIds.ImportLogsEndEarly,
             LogLevel.Warning,
-            "The transaction logs in {Directory} end at {Last}, before the snapshot at {Snapshot}. If ZooKeeper had a "
-            + "dataLogDir, name it too, or its later writes are missing.")]
+            "The transaction logs in {Directory} end at {Last}, but a snapshot has reached {Snapshot}. Writes may be "
+            + "missing. Look for a log that was not copied, or a dataLogDir that was not named.")]
         public static partial void LogsEndEarly(ILogger logger, string directory, Zxid last, Zxid snapshot);
 
         [LoggerMessage(

@@ -18,6 +18,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
 
     private long _zxid;
     private long _logged; // The zxid of the last transaction in the logs.
+    private long _reached; // The highest zxid that the snapshots show. The logs must reach it.
 
     /// <exception cref="StorageException">
     /// ZooKeeper would not start from these files, or there is no transaction log. A missing log is accepted only if
@@ -43,10 +44,10 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
 
             // The last log that begins before the end of the snapshot may continue after it.
             int first = Math.Max(0, Array.FindLastIndex(paths, path => ZxidOf(path) <= snapshot));
-            foreach (string path in paths.Skip(first))
-                ReadLog(tree, path, snapshot, isLast: path == paths[^1]);
-            if (paths.Length > 0 && _logged < snapshot)
-                Log.LogsEndEarly(logger, logs, new Zxid(_logged), new Zxid(snapshot));
+            for (int i = first; i < paths.Length; i++)
+                ReadLog(tree, paths[i], snapshot, next: paths.ElementAtOrDefault(i + 1));
+            if (_logged < _reached && (paths.Length > 0 || snapshot < _reached))
+                Log.LogsEndEarly(logger, logs, new Zxid(_logged), new Zxid(_reached));
             return Finish(tree, data);
         }
         catch (Exception error) when (error is UnauthorizedAccessException or (IOException and not StorageException))
@@ -76,10 +77,12 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
         List<(string Path, StorageException Fault)> skipped = [];
         foreach (string path in List(directory, SnapshotPrefix).Reverse())
         {
+            _reached = Math.Max(_reached, ZxidOf(path));
             try
             {
                 ImportedTree tree = ZooKeeperSnapshot.Read(path);
                 _zxid = ZxidOf(path);
+                _reached = Math.Max(_reached, tree.NewestInSnapshot);
                 skipped.ForEach(newer => Log.SnapshotLeftOut(logger, newer.Path, newer.Fault.Message));
                 return tree;
             }
@@ -94,16 +97,16 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
             : new StorageException(StorageFault.Foreign, $"{directory} has no ZooKeeper snapshot.");
     }
 
-    private void ReadLog(ImportedTree tree, string path, long snapshot, bool isLast)
+    private void ReadLog(ImportedTree tree, string path, long snapshot, string? next)
     {
         using TransactionLog? log = TransactionLog.Open(path);
-        if (log is null && !isLast)
+        if (log is null && next is not null)
             throw new StorageException(StorageFault.Damaged, $"{path} is damaged: it ends within its header.");
         if (log is not null)
             Apply(log, tree, path, snapshot);
 
         // ZooKeeper may have stopped at such a moment, and starts from the file. But an interrupted copy is likelier.
-        if (isLast && log is not { IsCutOff: false })
+        if (log is not { IsCutOff: false } && (next is null || ZxidOf(next) > _zxid + 1))
             Log.CutOff(logger, path, new Zxid(_zxid));
     }
 

@@ -79,6 +79,43 @@ public sealed class MissingTransactionsTests : IDisposable
         string TextOf(int id) => Assert.Single(_log.Lines, line => line.Id == id).Text;
     }
 
+    [Theory, InlineData(0x65, 0), InlineData(0x66, 1)]
+    public void A_damaged_snapshot_shows_how_far_the_logs_must_reach(long zxid, int warnings)
+    {
+        _files.Create(0x65, "/a");
+        File.WriteAllBytes(Path.Combine(_files.Folder, $"snapshot.{zxid:x}"), "ZKSN"u8);
+
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+
+        Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportLogsEndEarly));
+    }
+
+    [Theory, InlineData(0x65, 0), InlineData(0x66, 1)]
+    public void A_change_during_the_snapshot_shows_how_far_the_logs_must_reach(long zxid, int warnings)
+    {
+        _files.Znodes.Add(new("/changed", Pzxid: zxid));
+        _files.WriteSnapshot();
+        _files.Create(0x65, "/a");
+
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+
+        Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportLogsEndEarly));
+    }
+
+    [Theory, InlineData(0x66, 0), InlineData(0x1_0000_0001, 1)]
+    public void An_earlier_log_without_its_end_is_warned_of_unless_the_next_one_continues_it(long next, int warnings)
+    {
+        _files.Create(0x65, "/a");
+        File.WriteAllBytes(_files.LogPath, File.ReadAllBytes(_files.LogPath)[..^ZooKeeperFiles.PaddingBytes]);
+        using var later = new ZooKeeperFiles();
+        later.Create(next, "/b");
+        File.Copy(later.LogPath, Path.Combine(_files.Folder, $"log.{next:x}"));
+
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+
+        Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportLogCutOff));
+    }
+
     [Theory]
     [InlineData(0x65, 0)]
     [InlineData(0x66, 1)]

@@ -37,7 +37,7 @@ internal sealed class ZooKeeperFiles : IDisposable
         List<byte> file = [.. "ZKSN"u8, .. Int32(2), .. Int64(-1), .. Int32(0), .. Int32(0)];
         foreach (Stored znode in Znodes)
         {
-            byte[] stat = [.. new byte[44], .. Int64(znode.Owner), .. Int64(0)];
+            byte[] stat = [.. new byte[44], .. Int64(znode.Owner), .. Int64(znode.Pzxid)];
             file.AddRange([.. Text(znode.Path), .. Text(""), .. Int64(znode.Acl), .. stat]);
         }
 
@@ -79,5 +79,5 @@ internal sealed class ZooKeeperFiles : IDisposable
     }
 
     /// <summary>A znode without data. Only the open ACL is in the snapshot.</summary>
-    internal sealed record Stored(string Path, long Acl = OpenAcl, long Owner = 0);
+    internal sealed record Stored(string Path, long Acl = OpenAcl, long Owner = 0, long Pzxid = 0);
 }

@@ -28,6 +28,7 @@ internal readonly record struct ClusterOrigin(
     private const int FilledLength = 33;
     private const int GenerationBits = 48;
     private const long HalfMicrosecondsPerMillisecond = 2_000;
+    private const long SlowdownBehindTree = 100;
 
     /// <summary>
     /// Computes the origin of a cluster with an empty tree. It is equal on all founders. Its zxids are above all those
@@ -44,10 +45,16 @@ internal readonly record struct ClusterOrigin(
     /// later ones of the old cluster, because no cluster writes an entry every half microsecond. So clients of the old
     /// cluster never see zxids or fencing tokens go back, however often a backup is restored.
     /// </summary>
+    /// <remarks>
+    /// If a clock is or was wrong, the tree may be ahead of that count. The count is then added to its zxid at a
+    /// hundredth of the speed, which keeps the sum small and allows for 20,000 entries a second on average.
+    /// </remarks>
     public static ClusterOrigin Of(ReadOnlySpan<Member> founders, ZnodeTree tree)
     {
         long born = Sum(founders).Born + (1L << GenerationBits);
-        return new ClusterOrigin(Math.Max(born, tree.LastZxid.Value), tree.Settings.PathSeed, tree.Digest);
+        long last = tree.LastZxid.Value;
+        long first = born > last ? born : last + (born / SlowdownBehindTree);
+        return new ClusterOrigin(first, tree.Settings.PathSeed, tree.Digest);
     }
 
     public Zxid ZxidAt(long index) => new(Base + index);

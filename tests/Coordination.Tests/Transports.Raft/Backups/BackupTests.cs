@@ -57,11 +57,13 @@ public sealed class BackupTests
         }
     });
 
-    [Fact]
-    public Task Sessions_go_on_and_fencing_tokens_grow_however_often_it_is_restored() =>
+    [Theory, InlineData(0), InlineData(10_000)]
+    public Task Sessions_go_on_and_fencing_tokens_grow_however_often_it_is_restored(int daysAhead) =>
         Simulation.RunAsync(3, async simulation =>
     {
-        RunningReplica replica = new ReplicaUnderTest(simulation).Start();
+        SimulatedProcess machine = simulation.AddProcess("replica");
+        machine.JumpWallClock(TimeSpan.FromDays(daysAhead));
+        RunningReplica replica = new ReplicaUnderTest(simulation, time: machine.TimeProvider).Start();
         CoordinationClient client = await ConnectAsync(simulation, replica);
         await client.CreateAsync("/mine", mode: CreateMode.Ephemeral);
         byte[] backup = await SaveAsync(replica);

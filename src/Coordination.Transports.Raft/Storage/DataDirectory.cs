@@ -146,12 +146,12 @@ internal sealed class DataDirectory : IDisposable
 
     /// <summary>Whether a directory has the data of a replica.</summary>
     public static bool IsUsed(IStorage storage) =>
-        storage.List("").Contains(IdentityName) || HasFilesOfLog(storage);
+        storage.List("").Contains(IdentityName) || FilesOfLog(storage).Any();
 
     /// <summary>Whether a used directory has only an identity. Its replica has stored no write and no vote.</summary>
     public static bool IsUnjoined(IStorage storage)
     {
-        using IStorageFile? file = HasFilesOfLog(storage) ? null : storage.Open(IdentityName);
+        using IStorageFile? file = FilesOfLog(storage).Any() ? null : storage.Open(IdentityName);
         return file is not null && !ReadIdentity(file, storage.Locate(IdentityName)).HasJoined;
     }
 
@@ -161,18 +161,21 @@ internal sealed class DataDirectory : IDisposable
         return ReplicaIdentity.Parse(bytes.AsSpan(0, file.Read(0, bytes)), path);
     }
 
-    private static bool HasFilesOfLog(IStorage storage) =>
-        storage.List("").Contains(DurableMark.Name)
-        || storage.List(SegmentName.Directory).Count > 0
-        || storage.List(SnapshotFiles.Directory).Count > 0;
+    // Hidden files belong to other programs, and "rm log/*" leaves them.
+    private static IEnumerable<string> FilesOfLog(IStorage storage) =>
+        storage.List("").Where(name => name == DurableMark.Name).Concat(
+            from directory in new[] { SegmentName.Directory, SnapshotFiles.Directory }
+            from name in storage.List(directory)
+            where !name.StartsWith('.')
+            select $"{directory}/{name}");
 
     // A new replica would take these files for its own.
     private void RefuseFilesWithoutIdentity(string path)
     {
-        if (HasFilesOfLog(Storage))
+        if (FilesOfLog(Storage).FirstOrDefault() is { } other)
         {
             throw new StorageException(StorageFault.Damaged,
-                $"{path} is missing, although there are other files of a replica.");
+                $"{path} is missing, although the directory is not new: it has {Storage.Locate(other)}.");
         }
     }
 

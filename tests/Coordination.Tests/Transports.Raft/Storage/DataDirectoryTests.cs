@@ -80,6 +80,17 @@ public sealed class DataDirectoryTests
 
         Assert.Equal(StorageFault.Damaged, error.Fault);
         Assert.StartsWith("disk:replica is missing", error.Message);
+        Assert.Contains($"disk:{name}", error.Message);
+    }
+
+    [Theory, InlineData("log/.gitkeep"), InlineData("snap/.DS_Store")]
+    public void A_directory_with_a_hidden_file_is_still_new(string name)
+    {
+        _disk.Create(name);
+
+        Assert.False(DataDirectory.IsUsed(_disk));
+        using DataDirectory directory = DataDirectory.Open(_disk, 1);
+        Assert.False(directory.Identity.HasJoined);
     }
 
     [Fact]

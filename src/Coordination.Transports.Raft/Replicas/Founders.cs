@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using Coordination.Raft;
 using Coordination.Raft.Members;
@@ -31,37 +32,32 @@ internal static class Founders
     /// Makes the directory that of a member. A founder also writes the first entry. A later member gets it from the
     /// others, with all entries after it.
     /// </summary>
-    public static WriteAheadLog Join(
-        DataDirectory directory,
-        WriteAheadLog? log,
-        Guid cluster,
-        Membership members,
-        ZnodeTree? tree,
-        out RecoveredLog recovered)
+    /// <remarks>It opens the log anew, and returns its content. The caller disposes it, also after a failure.</remarks>
+    public static RecoveredLog Join(
+        DataDirectory directory, [NotNull] ref WriteAheadLog? log, Guid cluster, Membership members, ZnodeTree? tree)
     {
         directory.Join(cluster);
         log?.Dispose();
-        log = WriteAheadLog.Open(directory, out recovered);
+        log = WriteAheadLog.Open(directory, out RecoveredLog recovered);
         if (members.Version != Membership.FirstVersion)
-            return log;
+            return recovered;
         if (ClusterOrigin.TryRead(members.Context.Span, out ClusterOrigin origin) && origin.Tree != default)
         {
             if (tree?.Digest != origin.Tree)
-                return log; // The founding tree is lost. The others send the snapshot.
+                return recovered; // The founding tree is lost. The others send the snapshot.
             Write(directory.Snapshots, members, origin, tree);
             log.InstalledAt(First);
             log.Dispose();
             log = WriteAheadLog.Open(directory, out recovered);
             FoundingTree.Forget(directory.Storage);
-            return log;
+            return recovered;
         }
 
         // This replica may have voted since it learned the members, so its term and its vote stay.
         var first = new Entry(First.Index, First.Term, EntryKind.Members, MembershipCodec.Encode(members));
         HardState state = recovered.HardState with { Term = Math.Max(1, recovered.HardState.Term), Commit = 1 };
         log.Append(new LogWrite(state, null, new[] { first }));
-        recovered = recovered with { HardState = state, Entries = new[] { first } };
-        return log;
+        return recovered with { HardState = state, Entries = new[] { first } };
     }
 
     private static void Write(SnapshotFiles files, Membership members, ClusterOrigin origin, ZnodeTree tree)

@@ -249,7 +249,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     private void Join(Guid cluster, Membership members)
     {
         _founding?.Dispose();
-        _log = Founders.Join(_directory, _log, cluster, members, _tree, out RecoveredLog recovered);
+        RecoveredLog recovered = Founders.Join(_directory, ref _log, cluster, members, _tree);
         (_tree, _founding) = (null, null); // Each holds a whole tree, and the parts load their own.
         BeginParts(MakeParts(recovered, told: members));
     }

@@ -29,15 +29,24 @@ internal sealed class DurableMark : IDisposable
     public static DurableMark Open(IStorage storage)
     {
         IStorageFile? file = storage.Open(Name);
-        if (file?.Length >= 2 * SlotBytes)
-            return new DurableMark(file);
+        try
+        {
+            if (file is not { Length: >= 2 * SlotBytes })
+            {
+                file?.Dispose();
+                file = storage.Create(Name);
+                file.Write(0, new byte[2 * SlotBytes]);
+                file.Sync();
+                storage.SyncDirectory("");
+            }
 
-        file?.Dispose();
-        file = storage.Create(Name);
-        file.Write(0, new byte[2 * SlotBytes]);
-        file.Sync();
-        storage.SyncDirectory("");
-        return new DurableMark(file);
+            return new DurableMark(file);
+        }
+        catch
+        {
+            file?.Dispose();
+            throw;
+        }
     }
 
     /// <summary>Records that a batch is durable, and its end in the segment.</summary>

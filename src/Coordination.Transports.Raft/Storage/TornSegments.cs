@@ -5,14 +5,18 @@ internal static class TornSegments
 {
     private const string Extension = ".torn";
 
-    public static void Keep(IStorage storage, SegmentScan segment)
+    public static void DeleteOld(IStorage storage)
     {
         foreach (string old in storage.List(SegmentName.Directory))
         {
             if (old.EndsWith(Extension, StringComparison.Ordinal))
                 storage.Delete($"{SegmentName.Directory}/{old}");
         }
+    }
 
+    /// <summary>Writes the copy if there is room. Call it when the log has reserved its own.</summary>
+    public static void Keep(IStorage storage, SegmentScan segment)
+    {
         string name = segment.Header.Name + Extension;
         try
         {

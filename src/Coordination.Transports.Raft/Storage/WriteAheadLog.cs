@@ -31,18 +31,14 @@ internal sealed class WriteAheadLog : IDisposable
         _state = recovery.State;
         _lastBatch = recovery.Newest.LastBatch;
         if (recovery.IsTorn)
+            TornSegments.DeleteOld(directory.Storage);
+        preparer.Require(recovery.Image.Length + Batch.EndBytes);
+        if (recovery.IsTorn)
             TornSegments.Keep(directory.Storage, recovery.Newest);
 
         // The data of a killed process may be only in the page cache. After a failed sync it can still be read, but is
         // not on the disk. So the data is written again, to a new file.
-        preparer.Require(recovery.Image.Length + Batch.EndBytes);
         _current = preparer.Start(_segments[^1], recovery.Image);
-        mark.Write(_lastBatch, recovery.Image.Length);
-        if (recovery.Newest.IsEnded)
-            Continue();
-        else
-            preparer.Begin();
-        DeleteUnneeded();
     }
 
     /// <summary>The last position of the log.</summary>
@@ -65,17 +61,20 @@ internal sealed class WriteAheadLog : IDisposable
     {
         DurableMark mark = DurableMark.Open(directory.Storage);
         var preparer = new SegmentPreparer(directory);
+        WriteAheadLog? log = null;
         try
         {
             if (!directory.Identity.HasJoined)
                 throw new InvalidOperationException("The replica has not joined a cluster, so it has no log.");
             LogRecovery recovery = LogRecovery.Read(directory, mark.Batch, firstNeeded);
-            var log = new WriteAheadLog(directory, mark, preparer, recovery);
+            log = new WriteAheadLog(directory, mark, preparer, recovery);
+            log.Resume(recovery);
             recovered = recovery.ToLog();
             return log;
         }
         catch
         {
+            log?._current.Dispose();
             preparer.Dispose();
             mark.Dispose();
             throw;
@@ -159,6 +158,16 @@ internal sealed class WriteAheadLog : IDisposable
         _preparer.Dispose();
         _current.Dispose();
         _mark.Dispose();
+    }
+
+    private void Resume(LogRecovery recovery)
+    {
+        _mark.Write(_lastBatch, recovery.Image.Length);
+        if (recovery.Newest.IsEnded)
+            Continue();
+        else
+            _preparer.Begin();
+        DeleteUnneeded();
     }
 
     private void ThrowIfBroken()

@@ -46,8 +46,9 @@ internal sealed class StoredReplica
         Tree = _origin.NewTree();
         Disk.Create("replica").Write(0, new ReplicaIdentity(1, IncarnationOf(1), Guid.Empty).ToBytes());
         using DataDirectory directory = DataDirectory.Open(Disk, 1, StorageWorld.Options());
-        using WriteAheadLog log =
-            Founders.Join(directory, null, Founders.ClusterOf(Members), Members, tree: null, out _);
+        WriteAheadLog? opened = null;
+        Founders.Join(directory, ref opened, Founders.ClusterOf(Members), Members, tree: null);
+        using WriteAheadLog log = opened;
 
         Add(EntryKind.Noop, default);
         AddZnodes();

@@ -118,7 +118,8 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
             if (_isClosing)
                 return;
             _isClosing = true;
-            _delay.Begin(Now());
+            if (TimeoutMs == 0 || OwesFor == TimeSpan.Zero) // Otherwise the wait for its end has begun already.
+                _delay.Begin(Now());
             _reading?.Open();
         }
 

@@ -65,6 +65,20 @@ public sealed class LongBacklogTests : IAsyncDisposable
         Assert.InRange(answers, 0, Gets / 2);
     }
 
+    [Fact]
+    public async Task The_wait_for_a_client_that_reads_nothing_counts_from_the_end_of_its_connection()
+    {
+        await using RawClient client = await AskAsync();
+        ServerConnection connection = _server.Connections.Single();
+        _ensemble.Disconnect();
+        Assert.Equal(TimeSpan.Zero, connection.OwesFor);
+
+        _time.Advance(TimeSpan.FromSeconds(1));
+        connection.CloseWhenSent();
+
+        Assert.Equal(TimeSpan.FromSeconds(1), connection.OwesFor);
+    }
+
     // The gets wait behind a write, so the server has heard all of them before it answers the first.
     private async Task<RawClient> AskAsync()
     {

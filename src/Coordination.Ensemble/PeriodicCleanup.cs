@@ -73,7 +73,11 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
         {
             wasPaused = _state.Sessions.Tick(_time.GetTimestamp(), _due);
             if (_state.IsSuspended)
+            {
                 _due.RemoveAll(static session => !session.IsReadOnly); // Only readers could be heard.
+                wasPaused &= _state.Sessions.Count > 0; // A slow start is not worth a line.
+            }
+
             while (_state.Tree.TryTakeQuotaWarning(out QuotaWarning warning))
                 _quotas.Add(warning);
             _state.Refusals.TakeDue(_refusals);

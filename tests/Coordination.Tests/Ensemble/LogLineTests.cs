@@ -119,6 +119,17 @@ public class LogLineTests
     }
 
     [Fact]
+    public void A_pause_of_an_ensemble_that_serves_nobody_yet_is_only_counted()
+    {
+        _ensemble.Ensemble.Suspend();
+
+        _ensemble.Time.Advance(TimeSpan.FromMinutes(1));
+
+        Assert.Equal(1, _ensemble.Ensemble.Counters.Pauses);
+        Assert.DoesNotContain(_logger.Lines, line => line.Id == EventIds.Paused);
+    }
+
+    [Fact]
     public void User_data_and_secrets_are_not_logged()
     {
         ClientUnderTest client = _ensemble.Connect();

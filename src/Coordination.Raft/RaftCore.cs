@@ -90,7 +90,7 @@ internal sealed class RaftCore
     /// Whether this member leads, and a majority of the voters among the given members has answered recently and has
     /// nearly all entries. Such members could continue without the others.
     /// </summary>
-    public bool HearsMajorityOf(ReadOnlySpan<Member> members)
+    public bool CouldContinueWith(ReadOnlySpan<Member> members)
     {
         if (_state.Leading is not { } leading)
             return false;

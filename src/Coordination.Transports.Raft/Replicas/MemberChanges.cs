@@ -144,7 +144,7 @@ internal sealed partial class MemberChanges(
             return;
 
         // Without a majority of the new members nothing more could be committed, not even the reversal of the change.
-        if (core.Members.With(wanted) is { } members && core.HearsMajorityOf(members))
+        if (core.Members.With(wanted) is { } members && core.CouldContinueWith(members))
             core.Step(new RaftInput.ChangeMembers(0, members));
     }
 

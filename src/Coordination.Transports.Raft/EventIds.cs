@@ -54,4 +54,6 @@ internal static class EventIds
     public const int ReceivingStopped = 5066;
     public const int SnapshotOutdated = 5067;
     public const int AwaitsMajority = 5068;
+    public const int SnapshotHangs = 5069;
+    public const int StartTakesLong = 5070;
 }

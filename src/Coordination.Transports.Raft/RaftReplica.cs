@@ -90,6 +90,7 @@ public sealed class RaftReplica : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();
+        using IDisposable watch = StartWatch.Begin(options);
 
         // Once the directory has an identity, its restoration cannot be repeated.
         if (options.Peers.Count > 0 && FoundingTree.AwaitsFirstStart(new DiskStorage(options.Directory)))
@@ -199,8 +200,13 @@ public sealed class RaftReplica : IAsyncDisposable
     /// its memory is damaged, so that the backup could not be restored.
     /// </exception>
     /// <example><code>
-    /// await using (FileStream backup = File.Create(file))
+    /// await using (FileStream backup = File.Create(file + ".new"))
+    /// {
     ///     await replica.BackupAsync(backup);
+    ///     backup.Flush(flushToDisk: true);
+    /// }
+    ///
+    /// File.Move(file + ".new", file, overwrite: true); // A failure keeps the last backup.
     /// </code></example>
     public ValueTask<Zxid> BackupAsync(Stream destination, CancellationToken cancellationToken = default)
     {

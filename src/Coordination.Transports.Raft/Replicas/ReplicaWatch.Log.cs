@@ -44,5 +44,12 @@ internal sealed partial class ReplicaWatch
             LogLevel.Warning,
             "Replica {Self} has waited {Seconds} s for its disk to write and sync entry {Index}.")]
         public static partial void DiskHangs(ILogger logger, byte self, long seconds, long index);
+
+        [LoggerMessage(
+            EventIds.SnapshotHangs,
+            LogLevel.Warning,
+            "Replica {Self} has waited {Seconds} s for its disk to take the next part of a snapshot. The log grows "
+            + "meanwhile.")]
+        public static partial void SnapshotHangs(ILogger logger, byte self, long seconds);
     }
 }

@@ -26,6 +26,8 @@ internal sealed partial class ReplicaWatch(
 
     private TimeSpan _unsynced;
     private TimeSpan _suspended;
+    private TimeSpan _snapshotStalled;
+    private int _snapshotProgress;
     private long _awaitedAfter = -1; // The stable index at the last look; -1 if no entry waited for the disk.
     private (long Term, byte Leader) _told;
     private (long Term, byte Leader) _found; // The last leader that it has known.
@@ -68,6 +70,11 @@ internal sealed partial class ReplicaWatch(
         if (IsDue(ref _unsynced, stable == _awaitedAfter, interval, SlowDisk))
             Log.DiskHangs(logger, self, (long)_unsynced.TotalSeconds, stable + 1);
         _awaitedAfter = core.LastIndex > stable ? stable : -1;
+
+        int progress = parts.Taker.Progress;
+        if (IsDue(ref _snapshotStalled, parts.Taker.IsTaking && progress == _snapshotProgress, interval, Repetition))
+            Log.SnapshotHangs(logger, self, (long)_snapshotStalled.TotalSeconds);
+        _snapshotProgress = progress;
 
         if (!IsDue(ref _suspended, ensemble.IsSuspended, interval, LongSuspension))
             return;

@@ -29,9 +29,13 @@ internal sealed partial class SnapshotTaker(
     private volatile bool _isTaking;
     private long _lastZxid;
     private int _missed;
+    private int _chunks;
 
     /// <summary>Whether a snapshot is being written.</summary>
     public bool IsTaking => _isTaking;
+
+    /// <summary>A number that changes whenever the writing goes on.</summary>
+    public int Progress => Volatile.Read(ref _chunks);
 
     /// <summary>Whether the present snapshot, or else the last one, was told to hurry.</summary>
     public bool IsHurried => _pace.IsHurried;
@@ -104,6 +108,7 @@ internal sealed partial class SnapshotTaker(
 
     private bool IsOverAfterRest()
     {
+        Interlocked.Increment(ref _chunks);
         _pace.Rest();
         return IsOver;
     }

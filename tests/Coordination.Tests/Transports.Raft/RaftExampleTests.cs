@@ -43,7 +43,12 @@ public sealed class RaftExampleTests : IDisposable
         await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions { Directory = directory });
         await using CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport);
         await client.CreateAsync("/orders");
-        await using (FileStream backup = File.Create(file))
+        await using (FileStream backup = File.Create(file + ".new"))
+        {
             await replica.BackupAsync(backup);
+            backup.Flush(flushToDisk: true);
+        }
+
+        File.Move(file + ".new", file, overwrite: true); // A failure keeps the last backup.
     }
 }

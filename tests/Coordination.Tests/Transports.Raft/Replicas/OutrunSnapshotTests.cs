@@ -1,6 +1,7 @@
 using Coordination.Testing;
 using Coordination.Tests.Transports.Raft.Backups;
 using Coordination.Tests.Transports.Raft.Storage;
+using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Work;
 
@@ -37,6 +38,23 @@ public sealed class OutrunSnapshotTests
         bool wasHurried = replica.IsSnapshotHurried;
         disk.Snapshots.Run(); // The replica waits for it when it ends.
         Assert.Equal(isHurried, wasHurried);
+    });
+
+    [Fact]
+    public Task A_snapshot_that_stands_still_is_warned_of_every_minute() => Simulation.RunAsync(1, async simulation =>
+    {
+        var disk = new WithoutSnapshots(WorkScheduler.For(simulation.TimeProvider));
+        var world = new ReplicaUnderTest(simulation) { WritesOn = disk };
+        await using RunningReplica replica = world.Start();
+        await using CoordinationClient client = await BackupWorld.ConnectAsync(simulation, replica);
+        for (int i = 0; i < 55; i++)
+            await client.CreateAsync($"/z{i}");
+
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(130));
+        disk.Snapshots.Run();
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(130));
+
+        Assert.Equal(2, world.Log.Lines.Count(line => line.Id == EventIds.SnapshotHangs));
     });
 
     /// <summary>Writes the log at once, and keeps snapshots back.</summary>

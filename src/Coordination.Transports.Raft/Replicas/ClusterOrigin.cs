@@ -47,7 +47,8 @@ internal readonly record struct ClusterOrigin(
     /// </summary>
     /// <remarks>
     /// If a clock is or was wrong, the tree may be ahead of that count. The count is then added to its zxid at a
-    /// hundredth of the speed, which keeps the sum small and allows for 20,000 entries a second on average.
+    /// hundredth of the speed, which keeps the sum small and allows for 20,000 entries a second on average. A later
+    /// restoration whose count has passed the tree may begin below that sum.
     /// </remarks>
     public static ClusterOrigin Of(ReadOnlySpan<Member> founders, ZnodeTree tree)
     {

@@ -80,11 +80,13 @@ public sealed class SeenCertificateTests : IDisposable
     [InlineData("CN=left.test", false, true)]
     [InlineData("CN=other.test", true, true)]
     [InlineData("CN=other.test", false, false)]
+    [InlineData("CN=left.test", true, false, true)]
     public async Task At_a_discovered_address_a_certificate_has_that_host_or_the_stored_one(
-        string subject, bool hasAddress, bool isAccepted)
+        string subject, bool hasAddress, bool isAccepted, bool isForeign = false)
     {
-        using X509Certificate2 shown =
-            _authority.Issue(subject, hasAddress ? [IPEndPoint.Parse(_members[1].Address).Address] : []);
+        using var foreign = new TestAuthority();
+        using X509Certificate2 shown = (isForeign ? foreign : _authority)
+            .Issue(subject, hasAddress ? [IPEndPoint.Parse(_members[1].Address).Address] : []);
         var (atFirst, atSecond) = (new RecordingReceiver(), new RecordingReceiver());
         await using TcpPeers first = Start(1, [_members[0]], () => _first, targetHost: null, atFirst);
         await using TcpPeers second = Start(2, [_members[1]], () => shown, targetHost: null, atSecond);

@@ -41,6 +41,7 @@ public sealed class RepeatedHandshakeTests
         for (byte round = 0; round < 4; round++)
         {
             SslClientAuthenticationOptions options = TlsHandshake.For(client, name);
+            Assert.Equal(mode == ClientCertificateMode.None, options.AllowTlsResume);
             options.AllowTlsResume = true; // As in other clients.
             Task<byte> received = ReceiveAsync(listener, options);
             await Task.WhenAll(SendAsync(listener, TlsHandshake.For(server), round), received);

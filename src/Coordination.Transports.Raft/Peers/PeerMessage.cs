@@ -86,7 +86,7 @@ internal abstract record PeerMessage
     /// <param name="Position">The position of the snapshot.</param>
     /// <param name="Offset">
     /// The number of bytes received so far. The length of the file confirms a complete snapshot. <see cref="Refused"/>
-    /// reports a damaged one.
+    /// reports a damaged one. 0 says that the receiver lacks the earlier parts of a continued transfer.
     /// </param>
     public sealed record SnapshotWanted(LogPosition Position, long Offset) : PeerMessage
     {

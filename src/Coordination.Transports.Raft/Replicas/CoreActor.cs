@@ -138,8 +138,7 @@ internal sealed class CoreActor(
             Sync(--_lastChange, change);
         changes.Tick(core, parts.Peers);
         parts.Applier.Post(ApplierMessage.Tick.Instance);
-        if (parts.Sender.IsSending)
-            parts.Sender.Post(default); // Ends transfers that have stopped, also those of a former leader.
+        parts.CheckTransfers();
         if (_own.HasHandedOn && ++_ticksSinceCommit > _patience)
             BeginAgain();
         foreach (long number in _failedSyncs)

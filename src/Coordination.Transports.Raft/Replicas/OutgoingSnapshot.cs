@@ -27,6 +27,16 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
     /// <summary>See <see cref="PartSizes"/>.</summary>
     public int PartBytes { get; init; } = PartSizes.MostBytes;
 
+    /// <summary>The offset at which it continues an interrupted transfer; 0 for a new one.</summary>
+    public long FirstOffset
+    {
+        get;
+        private init => field = ConfirmedBytes = _sentBytes = value;
+    }
+
+    /// <summary>How often in a row it was continued without a confirmation.</summary>
+    public int VainAttempts { get; private set; }
+
     public long Term => term;
 
     public LogPosition Position => position;
@@ -48,15 +58,27 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
 
     /// <summary>As many parts as pass in <see cref="LongestQueue"/> at the speed so far, and at least one.</summary>
     private int Window => (int)Math.Clamp(
-        LongestQueue.Ticks * (ConfirmedBytes / PartBytes) / Math.Max(1, time.GetElapsedTime(_begun).Ticks),
+        LongestQueue.Ticks * ((ConfirmedBytes - FirstOffset) / PartBytes)
+            / Math.Max(1, time.GetElapsedTime(_begun).Ticks),
         1,
         MostUnconfirmedParts);
+
+    /// <summary>
+    /// Returns a transfer that continues this one, and takes over its file. It does not begin with the last part, as
+    /// the answer to that one may take minutes.
+    /// </summary>
+    public OutgoingSnapshot Resume(long presentTerm, int mostPartBytes) => new(presentTerm, position, file, time)
+    {
+        PartBytes = Math.Min(PartBytes, mostPartBytes),
+        FirstOffset = Math.Clamp(Bytes - PartBytes - 1, 0, ConfirmedBytes),
+        VainAttempts = VainAttempts + 1,
+    };
 
     /// <summary>Notes that the receiver has all bytes before an offset.</summary>
     public void Confirm(long offset)
     {
         if (offset > ConfirmedBytes && offset <= _sentBytes) // Any other one answers an earlier transfer.
-            ConfirmedBytes = offset;
+            (ConfirmedBytes, VainAttempts) = (offset, 0);
     }
 
     /// <summary>Reads the next part; false if all are sent, or if too many are unconfirmed.</summary>

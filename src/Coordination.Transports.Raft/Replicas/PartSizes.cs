@@ -3,7 +3,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <summary>Chooses the size of the parts in which a snapshot is sent.</summary>
 /// <remarks>
 /// Heartbeats wait behind a part. If that takes an election time-out, and the leader needs the receiver for its
-/// majority, it steps down. The transfer begins again in the next term, and would do so for ever. So a repetition
+/// majority, it steps down. The part is sent again in the next term, and would be so for ever. So a repetition
 /// in a new term halves the size. One in the same term doubles it, as the writes may have outrun small parts.
 /// </remarks>
 /// <param name="time">The clock.</param>

@@ -59,7 +59,6 @@ internal sealed class PeerInbox(
     {
         silent.OnUnreachable(peer);
         parts.Core.Post(new CoreMessage(new RaftInput.PeerUnreachable(peer)));
-        parts.Receiver.Post((peer, null));
     }
 
     /// <summary>

@@ -59,4 +59,13 @@ internal sealed class ReplicaParts
         await Receiver.StopAsync().ConfigureAwait(false);
         await Writer.StopAsync().ConfigureAwait(false);
     }
+
+    /// <summary>Ends transfers of snapshots that have stopped, also those of a former leader.</summary>
+    public void CheckTransfers()
+    {
+        if (Sender.IsSending)
+            Sender.Post(default);
+        if (Receiver.IsOverdue)
+            Receiver.Post(default);
+    }
 }

@@ -276,7 +276,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             LastZxid = restored.Stored.Zxid,
         };
         parts.Sender = new SnapshotSender(files, parts, time, _logger, disk, Fail);
-        parts.Receiver = new SnapshotReceiver(files, parts, _logger, disk, Fail);
+        parts.Receiver = new SnapshotReceiver(files, parts, time, _logger, disk, Fail);
         Action<StorageException> warn = shortage => Log.Short(_logger, shortage.Message);
         parts.Writer = new WriterActor(_log!, parts, warn, time, disk, Fail); // Not null: it was opened before.
         var snapshots = new Snapshots(Ensemble, files, parts, restored, _options.Snapshots, _random);

@@ -20,8 +20,8 @@ internal sealed class SilentLinks
     /// <summary>Notes a message of another replica. Any thread may call this.</summary>
     /// <remarks>
     /// Pings can stay unanswered for the whole transfer of a snapshot: the follower may not know its leader yet, or the
-    /// leader may have no majority without this follower. A new connection would make the transfer begin again. So
-    /// other answers count too, also those of strangers. Each part but the first one answers a request.
+    /// leader may have no majority without this follower. A new connection would interrupt the transfer. So
+    /// other answers count too, also those of strangers. A part after the first one follows a confirmation.
     /// </remarks>
     public void OnMessage(byte peer, PeerMessage message)
     {

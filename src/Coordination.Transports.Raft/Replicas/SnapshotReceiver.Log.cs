@@ -29,7 +29,7 @@ internal sealed partial class SnapshotReceiver
             EventIds.ReceivingStopped,
             LogLevel.Warning,
             "The transfer of a snapshot from replica {Peer} has stopped after {Received} of {Bytes} bytes: {Reason}. "
-            + "The next one begins at the first byte. Failures in a row: {Failures}.")]
+            + "Failures in a row: {Failures}.")]
         public static partial void Stopped(
             ILogger logger, byte peer, long received, long bytes, string reason, int failures);
     }

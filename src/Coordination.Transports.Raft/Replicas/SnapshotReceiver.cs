@@ -11,19 +11,31 @@ namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
 /// Receives a snapshot from the leader, and informs the core when it is complete and durable. The snapshot is loaded
-/// first to check it. If it is damaged, it is refused, and the leader sends another. A message without a part says that
-/// the connection to a replica was lost. Then that replica sends no further parts of its snapshot.
+/// first to check it. If it is damaged, it is refused, and the leader sends another. A message without a part lets it
+/// end a transfer that is overdue.
 /// </summary>
 internal sealed partial class SnapshotReceiver(
-    SnapshotFiles files, ReplicaParts parts, ILogger logger, IWorkScheduler scheduler, Action<Exception> fail)
+    SnapshotFiles files,
+    ReplicaParts parts,
+    TimeProvider time,
+    ILogger logger,
+    IWorkScheduler scheduler,
+    Action<Exception> fail)
     : Actor<(byte Peer, PeerMessage.SnapshotPart? Part)>(scheduler, fail)
 {
+    private const long NoTransfer = long.MinValue;
+
     private SnapshotFileWriter? _file;
     private LogPosition _position;
     private long _bytes;
     private byte _sender;
     private int _failures; // The number of transfers that have stopped since the last complete one.
     private RestoredTree? _checked; // The last complete snapshot, until it is taken.
+    private long _lastPartAt = NoTransfer;
+
+    /// <summary>Whether no part has come for so long that the leader will not continue. Any thread may ask.</summary>
+    public bool IsOverdue => Volatile.Read(ref _lastPartAt) is not NoTransfer and var last
+        && time.GetElapsedTime(last) > InterruptedSnapshots.Patience;
 
     /// <summary>
     /// Returns a snapshot that was loaded to check it, and forgets it. Returns null if the last one has another
@@ -51,9 +63,10 @@ internal sealed partial class SnapshotReceiver(
         {
             if (part is not null)
                 TryTake(peer, part);
-            else if (peer == _sender)
-                GiveUp("the connection broke"); // The unfinished file may be as large as the whole tree.
         }
+
+        if (IsOverdue)
+            GiveUp($"no part has come for {(long)InterruptedSnapshots.Patience.TotalSeconds} s");
     }
 
     protected override void OnStopped() => EndForGood();
@@ -85,11 +98,20 @@ internal sealed partial class SnapshotReceiver(
     {
         if (part.Offset == 0 && !PlantedBugs.IsOn(PlantedBugs.IgnoresSnapshots))
             Begin(peer, part);
-        if (_file is null || _sender != peer || _position != part.Position || _file.Length != part.Offset)
-            return; // The part belongs to another attempt.
+        if (_file is null || _sender != peer || _position != part.Position || _bytes != part.Length)
+        {
+            parts.Peers.Send(peer, new PeerMessage.SnapshotWanted(part.Position, Offset: 0));
+            return;
+        }
 
-        _file.Write(part.Bytes.Span);
-        long wanted = _file.Length;
+        if (part.Offset > _file.Length)
+            return; // A part before it was lost.
+
+        // After an interruption the leader repeats the bytes whose confirmation it lacks.
+        long wanted = part.Offset + part.Bytes.Length;
+        if (wanted > _file.Length)
+            _file.Write(part.Bytes.Span[(int)(_file.Length - part.Offset)..]);
+        Volatile.Write(ref _lastPartAt, time.GetTimestamp());
         if (wanted == part.Length && !TryInstall(_file, peer, part))
             wanted = PeerMessage.SnapshotWanted.Refused;
         parts.Peers.Send(peer, new PeerMessage.SnapshotWanted(part.Position, wanted));
@@ -147,6 +169,7 @@ internal sealed partial class SnapshotReceiver(
     {
         using SnapshotFileWriter? file = _file;
         _file = null;
+        Volatile.Write(ref _lastPartAt, NoTransfer);
     }
 
     private void EndForGood()

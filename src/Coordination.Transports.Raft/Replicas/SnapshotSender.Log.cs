@@ -15,8 +15,8 @@ internal sealed partial class SnapshotSender
         [LoggerMessage(
             EventIds.SendsSnapshot,
             LogLevel.Information,
-            "Sending the snapshot of entry {Index} to replica {Peer}: {Bytes} bytes.")]
-        public static partial void Sends(ILogger logger, long index, byte peer, long bytes);
+            "Sending the snapshot of entry {Index} to replica {Peer}: {Bytes} bytes, from offset {Offset}.")]
+        public static partial void Sends(ILogger logger, long index, byte peer, long bytes, long offset);
 
         [LoggerMessage(
             EventIds.SnapshotSent,
@@ -35,7 +35,7 @@ internal sealed partial class SnapshotSender
             EventIds.SendingStopped,
             LogLevel.Warning,
             "The transfer of a snapshot to replica {Peer} has stopped after {Confirmed} of {Bytes} bytes: {Reason}. "
-            + "The next one begins at the first byte. Failures in a row: {Failures}.")]
+            + "Failures in a row: {Failures}.")]
         public static partial void Stopped(
             ILogger logger, byte peer, long confirmed, long bytes, string reason, int failures);
     }

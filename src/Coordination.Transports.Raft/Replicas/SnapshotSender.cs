@@ -9,7 +9,7 @@ namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
 /// Sends the newest snapshot to replicas that lack entries which the leader no longer has in memory. A replica confirms
-/// each part when it has written it, so that it is not flooded.
+/// each part when it has written it, so that it is not flooded. An interrupted transfer is continued, if possible.
 /// </summary>
 internal sealed partial class SnapshotSender(
     SnapshotFiles files,
@@ -31,6 +31,7 @@ internal sealed partial class SnapshotSender(
 
     private readonly Dictionary<byte, OutgoingSnapshot> _sendings = [];
     private readonly PartSizes _sizes = new(time);
+    private readonly InterruptedSnapshots _interrupted = new(time);
 
     // The number of transfers to a replica that took too long. Each of them doubles the patience for the next one.
     // Otherwise a replica with a slow connection or a slow disk would begin again for ever.
@@ -48,7 +49,7 @@ internal sealed partial class SnapshotSender(
     private LogPosition _loaded; // The last snapshot that was loaded to check it, and found whole.
     private volatile bool _isSending;
 
-    /// <summary>Whether a transfer is running. Any thread may ask.</summary>
+    /// <summary>Whether a transfer is running, or may be continued. Any thread may ask.</summary>
     public bool IsSending => _isSending;
 
     protected override void On(List<SnapshotSenderMessage> messages)
@@ -60,7 +61,7 @@ internal sealed partial class SnapshotSender(
             else if (message.Term > 0)
                 Begin(message.Peer, message.Term, message.LogStart);
             else if (_sendings.TryGetValue(message.Peer, out OutgoingSnapshot? lost))
-                GiveUp(message.Peer, lost, "the connection broke"); // A part may be lost.
+                GiveUp(message.Peer, lost, "the connection broke", mayResume: true); // A part may be lost.
         }
 
         foreach ((byte peer, OutgoingSnapshot sending) in _sendings.ToArray())
@@ -71,14 +72,17 @@ internal sealed partial class SnapshotSender(
             if (time.GetElapsedTime(sending.Asked) <= patience)
                 continue;
             _late[peer] = Math.Min(late + 1, MostDoublings);
-            GiveUp(peer, sending, $"the replica has not answered for {(long)patience.TotalSeconds} s");
+            string reason = $"the replica has not answered for {(long)patience.TotalSeconds} s";
+            GiveUp(peer, sending, reason, mayResume: true);
         }
 
-        _isSending = _sendings.Count > 0;
+        _interrupted.CloseOld();
+        _isSending = _sendings.Count > 0 || !_interrupted.IsEmpty;
     }
 
     protected override void OnStopped()
     {
+        _interrupted.CloseAll();
         foreach (OutgoingSnapshot sending in _sendings.Values)
             sending.File.Dispose();
     }
@@ -87,7 +91,7 @@ internal sealed partial class SnapshotSender(
     {
         if (_sendings.Remove(peer, out OutgoingSnapshot? old))
         {
-            old.File.Dispose();
+            _interrupted.Add(peer, old);
             CountFailure(peer, old, "the replica needs another one");
         }
 
@@ -95,7 +99,8 @@ internal sealed partial class SnapshotSender(
             && time.GetElapsedTime(last.At) < PatienceAtEnd)
             Log.Outdated(logger, peer, last.Index, logStart);
 
-        if (TryOpenNewest(peer, term, logStart) is not { } sending)
+        OutgoingSnapshot? resumed = _interrupted.Take(peer, logStart)?.Resume(term, _sizes.For(peer, term));
+        if ((resumed ?? TryOpenNewest(peer, term, logStart)) is not { } sending)
         {
             parts.Core.Post(new CoreMessage(new RaftInput.SnapshotSent(peer)));
             return;
@@ -141,8 +146,12 @@ internal sealed partial class SnapshotSender(
 
     private void Continue(byte peer, PeerMessage.SnapshotWanted wanted)
     {
-        if (_sendings.TryGetValue(peer, out OutgoingSnapshot? sending) && sending.Position == wanted.Position)
+        if (!_sendings.TryGetValue(peer, out OutgoingSnapshot? sending) || sending.Position != wanted.Position)
+            return;
+        if (wanted.Offset > 0)
             Continue(peer, sending, wanted.Offset);
+        else if (sending.FirstOffset > 0)
+            End(peer, sending); // The replica has lost the earlier parts. The core asks for a new transfer.
     }
 
     private void Continue(byte peer, OutgoingSnapshot sending, long offset)
@@ -237,16 +246,16 @@ internal sealed partial class SnapshotSender(
     private void Send(byte peer, OutgoingSnapshot sending, long offset)
     {
         if (offset == 0)
-            Log.Sends(logger, sending.Position.Index, peer, sending.Bytes);
+            Log.Sends(logger, sending.Position.Index, peer, sending.Bytes, sending.FirstOffset);
         sending.Confirm(offset);
         while (sending.TryReadPart(out PeerMessage.SnapshotPart? part))
             parts.Peers.Send(peer, part);
     }
 
-    private void GiveUp(byte peer, OutgoingSnapshot sending, string reason)
+    private void GiveUp(byte peer, OutgoingSnapshot sending, string reason, bool mayResume = false)
     {
         CountFailure(peer, sending, reason);
-        End(peer, sending);
+        End(peer, sending, mayResume);
     }
 
     /// <summary>Warns of the first failure in a row, the second, the fourth, and so on.</summary>
@@ -257,9 +266,12 @@ internal sealed partial class SnapshotSender(
             Log.Stopped(logger, peer, sending?.ConfirmedBytes ?? 0, sending?.Bytes ?? 0, reason, failures);
     }
 
-    private void End(byte peer, OutgoingSnapshot sending)
+    private void End(byte peer, OutgoingSnapshot sending, bool mayResume = false)
     {
-        sending.File.Dispose();
+        if (mayResume)
+            _interrupted.Add(peer, sending);
+        else
+            sending.File.Dispose();
         _sendings.Remove(peer);
         parts.Core.Post(new CoreMessage(new RaftInput.SnapshotSent(peer)));
     }

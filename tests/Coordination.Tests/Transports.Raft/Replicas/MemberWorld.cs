@@ -42,6 +42,9 @@ internal sealed class MemberWorld(Simulation simulation)
     /// <summary>The session time-out of clients.</summary>
     public TimeSpan SessionTimeout { get; init; } = new CoordinationClientOptions().SessionTimeout;
 
+    /// <inheritdoc cref="CoordinationClientOptions.MostBrokenConnections" />
+    public int? MostBrokenConnections { get; init; }
+
     /// <summary>The number of the replica that leads.</summary>
     public byte Leader => Replicas.Single(replica => replica.Value.Ensemble.Mode == "leader").Key;
 
@@ -192,7 +195,7 @@ internal sealed class MemberWorld(Simulation simulation)
             AcceptsReadOnly = AllowsReadOnly,
             TimeProvider = simulation.TimeProvider,
             Random = simulation.Random.Fork($"client {name}"),
-            MostBrokenConnections = null,
+            MostBrokenConnections = MostBrokenConnections,
         }).AsTask();
 
     /// <summary>Asks one replica, or any again and again until it is done: those that are asked may end.</summary>

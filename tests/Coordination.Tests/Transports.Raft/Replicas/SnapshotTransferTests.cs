@@ -1,3 +1,4 @@
+using Coordination.Raft;
 using Coordination.Testing;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Peers;
@@ -35,6 +36,109 @@ public sealed class SnapshotTransferTests
         Assert.DoesNotContain(world.LogOf(world.Leader).Lines, line => line.Id == EventIds.SnapshotOutdated);
         await world.StopAllAsync();
     });
+
+    [Fact]
+    public Task It_arrives_over_a_link_that_breaks_every_second() =>
+        Simulation.SweepAsync(TestScale.Cases(1, quick: 1), async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation);
+        byte leader = world.Leader;
+
+        for (int i = 0; i < 20; i++)
+        {
+            bool isOfLeader = simulation.Random.Chance(0.5);
+            world.Network.Break(isOfLeader ? leader : away, isOfLeader ? away : leader);
+            await world.PassAsync(simulation.Random.Next(700, 1_000));
+        }
+
+        Assert.Equal(world.Replicas[leader].Ensemble.Digest, world.Replicas[away].Ensemble.Digest);
+        Assert.Single(world.LogOf(away).Lines, line => line.Id == EventIds.ReceivesSnapshot);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task It_is_continued_although_newer_snapshots_have_replaced_its_file() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation);
+        LogPosition sent = world.SnapshotsOf(world.Leader)[0];
+        await using CoordinationClient client = await world.ConnectAsync("writer", world.Leader);
+        for (int i = 0; i < 4; i++)
+            await Task.WhenAll(Enumerable.Range(0, 60).Select(_ => client.SetAsync("/", new byte[1]).AsTask()));
+        Assert.DoesNotContain(sent, world.SnapshotsOf(world.Leader));
+
+        world.Network.Break(world.Leader, away);
+        await world.PassAsync(5_000);
+
+        Assert.Single(world.LogOf(world.Leader).Lines, line => line.Id == EventIds.SendingStopped);
+        Assert.Single(world.LogOf(away).Lines, line => line.Id == EventIds.ReceivesSnapshot);
+        Assert.Equal(world.Replicas[world.Leader].Ensemble.Digest, world.Replicas[away].Ensemble.Digest);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task It_is_continued_in_a_later_term() => Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation);
+        byte leader = world.Leader;
+        await world.StopAsync((byte)((away % 3) + 1));
+        world.CutOff(away);
+        await world.PassAsync(5_000);
+
+        world.Network.Heal();
+        await world.PassAsync(10_000);
+
+        Assert.Contains(world.LogOf(leader).Lines, line => line.Id == EventIds.LeaderLost);
+        Assert.Equal("follower", world.Replicas[away].Ensemble.Mode);
+        Assert.Single(world.LogOf(away).Lines, line => line.Id == EventIds.ReceivesSnapshot);
+        await world.StopAllAsync();
+    });
+
+    [Theory, InlineData(1, 0), InlineData(61, 1)]
+    public Task The_leader_closes_its_file_after_a_minute_or_when_it_stops(int seconds, int closed) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation);
+        SimulatedDisk disk = world.DiskOf(world.Leader);
+        int open = disk.OpenFiles;
+
+        await world.StopAsync(away);
+        await world.PassAsync(seconds * 1_000);
+
+        Assert.Equal(open - closed, disk.OpenFiles);
+        await world.StopAllAsync();
+        Assert.Equal(0, disk.OpenFiles);
+    });
+
+    /// <summary>An older version does not say that it lacks the first parts.</summary>
+    [Theory, InlineData(false, 5), InlineData(true, 40)]
+    public Task It_begins_again_for_a_member_that_was_restarted(bool isOlder, int seconds) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation);
+        world.Network.Loses = (_, message) => isOlder && message is PeerMessage.SnapshotWanted { Offset: 0 };
+
+        await world.StopAsync(away);
+        world.Start(away, 1, 2, 3);
+        await world.PassAsync(seconds * 1_000);
+
+        Assert.Equal(world.Replicas[world.Leader].Ensemble.Digest, world.Replicas[away].Ensemble.Digest);
+        await world.StopAllAsync();
+    });
+
+    /// <summary>Returns when two parts have arrived. The others need two more seconds.</summary>
+    private static async Task<(MemberWorld World, byte Away)> BeginAsync(Simulation simulation)
+    {
+        (MemberWorld world, byte away) = await FillAsync(simulation);
+        bool hasBegun = false;
+        world.Network.BytesPerSecond = 4 * Part;
+        world.Network.Sent = (_, _, message) => hasBegun |= message is PeerMessage.SnapshotWanted { Offset: 2 * Part };
+        world.Start(away, 1, 2, 3);
+        for (int i = 0; i < 500 && !hasBegun; i++)
+            await world.PassAsync(10);
+        Assert.True(hasBegun);
+        return (world, away);
+    }
 
     private static async Task<(MemberWorld World, byte Away)> FillAsync(Simulation simulation)
     {

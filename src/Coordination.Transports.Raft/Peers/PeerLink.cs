@@ -4,6 +4,7 @@ using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
+using Coordination.Transports.Tcp.Client;
 using Coordination.Work;
 using Microsoft.Extensions.Logging;
 
@@ -30,7 +31,7 @@ internal sealed class PeerLink(
 
     private readonly IWorkScheduler _scheduler = scheduler;
     private readonly PeerOutage _outage = new(links.Time);
-    private readonly HostLookups _lookups = new(scheduler, links.Patience, Dns.GetHostAddresses);
+    private readonly HostLookups _lookups = new(scheduler, Dns.GetHostAddresses);
     private byte[] _buffer = new byte[PieceBytes];
     private Socket? _socket;
     private Stream? _stream;
@@ -126,7 +127,8 @@ internal sealed class PeerLink(
         string[] known = KnownAddresses();
         int turn = _turn++ % known.Length;
         _address = known[turn];
-        IPEndPoint endPoint = PeerAddress.Resolve(_address, _losses / known.Length, _lookups.Find);
+        IPEndPoint endPoint =
+            PeerAddress.Resolve(_address, _losses / known.Length, host => _lookups.Find(host, links.Patience));
         Socket socket = _socket = PeerAddress.SocketFor(endPoint);
         if (IsOver)
             return false;

@@ -35,7 +35,7 @@ internal sealed class ServerOrder(TcpTransport transport, HostAddress[] hosts, i
     public IEnumerable<(IPEndPoint Address, bool IsLast)> AddressesOf(
         HostAddress host, CancellationToken cancellationToken)
     {
-        IPEndPoint[] addresses = transport.Options.Resolve(host, cancellationToken);
+        IPEndPoint[] addresses = transport.Resolve(host, cancellationToken);
         (transport.Options.Random ?? Random.Shared).Shuffle(addresses);
         lock (_gate)
             addresses = [.. addresses.OrderBy(address => _tried.IndexOf(address))];

@@ -49,6 +49,6 @@ public sealed class TcpClientOptions
     /// <summary>The log; none by default.</summary>
     public ILoggerFactory LoggerFactory { get; set; } = NullLoggerFactory.Instance;
 
-    /// <summary>Returns a new array with the addresses of a server.</summary>
-    internal Func<HostAddress, CancellationToken, IPEndPoint[]> Resolve { get; set; } = NameLookup.Find;
+    /// <summary>Finds the addresses of a host, in tests; null for <see cref="ServerAddresses"/>.</summary>
+    internal Func<HostAddress, CancellationToken, IPEndPoint[]>? Resolve { get; set; }
 }

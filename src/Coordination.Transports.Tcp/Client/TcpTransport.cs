@@ -1,7 +1,9 @@
 using System.Globalization;
+using System.Net;
 using Coordination.Ensemble.Internal;
 using Coordination.Internal;
 using Coordination.Protocol;
+using Coordination.Work;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -49,6 +51,8 @@ public sealed partial class TcpTransport : ITransport, IExplainedTransport, ISha
         Servers = connectionString;
         _hosts = [.. connectionString.Hosts];
         (Options.Random ?? Random.Shared).Shuffle(_hosts);
+        Resolve = Options.Resolve
+            ?? new ServerAddresses(_hosts, new HostLookups(WorkScheduler.ThreadPool, Dns.GetHostAddresses)).Find;
         _order = new ServerOrder(this, _hosts, first: 0);
         _plainRetries = _hosts.Distinct().ToDictionary(static host => host, static _ => new PlainRetries());
 
@@ -72,6 +76,9 @@ public sealed partial class TcpTransport : ITransport, IExplainedTransport, ISha
     string? IExplainedTransport.Obstacle => _obstacle.Text;
 
     internal TcpClientOptions Options { get; }
+
+    /// <inheritdoc cref="ServerAddresses.Find" />
+    internal Func<HostAddress, CancellationToken, IPEndPoint[]> Resolve { get; }
 
     internal ProtocolLimits Limits { get; }
 

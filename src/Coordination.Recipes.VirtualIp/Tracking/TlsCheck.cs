@@ -23,7 +23,8 @@ public sealed class TlsCheck : TrackedCheck
 
     /// <summary>
     /// The options of the handshake, for example the name in the certificate or the trusted authorities. Default: null,
-    /// for a certificate of the host that this machine trusts.
+    /// for a certificate of the host that this machine trusts. Options are used as they are: set their
+    /// <see cref="SslClientAuthenticationOptions.TargetHost"/> too.
     /// </summary>
     public SslClientAuthenticationOptions? Handshake { get; set; }
 

@@ -19,8 +19,22 @@ internal static class CertificateChains
             Known.Add(certificate, authorities);
     }
 
-    /// <summary>The certificate together with its authorities; null if none are known.</summary>
-    public static SslStreamCertificateContext? Find(X509Certificate2 certificate) =>
-        Known.TryGetValue(certificate, out X509Certificate2Collection? authorities)
-            ? SslStreamCertificateContext.Create(certificate, authorities, offline: true) : null;
+    /// <summary>The authorities that came with a certificate; empty if there are none.</summary>
+    public static X509Certificate2Collection AuthoritiesOf(X509Certificate2 certificate) =>
+        Known.TryGetValue(certificate, out X509Certificate2Collection? authorities) ? authorities : [];
+
+    /// <summary>
+    /// The certificate together with its authorities; null if its issuer is unknown. .NET then searches for the issuer
+    /// in each handshake, also at a URL in the certificate. If that is silent, it waits for 15 s.
+    /// </summary>
+    /// <param name="certificate">The certificate of this end.</param>
+    /// <param name="trust">The authorities that this end trusts; null for the system's.</param>
+    public static SslStreamCertificateContext? Find(X509Certificate2 certificate, X509ChainPolicy? trust)
+    {
+        X509Certificate2Collection authorities = AuthoritiesOf(certificate);
+        if (authorities.Count == 0 && trust?.CustomTrustStore.Any(one => one.Subject == certificate.Issuer) == true)
+            authorities = trust.CustomTrustStore;
+        return authorities.Count == 0
+            ? null : SslStreamCertificateContext.Create(certificate, authorities, offline: true);
+    }
 }

@@ -13,14 +13,15 @@ internal static class TlsHandshake
     public static SslServerAuthenticationOptions For(TlsServerOptions options)
     {
         X509Certificate2 own = options.Certificate();
-        SslStreamCertificateContext? chain = CertificateChains.Find(own);
+        X509ChainPolicy? trust = PolicyFor(options.ClientAuthorities);
+        SslStreamCertificateContext? chain = CertificateChains.Find(own, trust);
         return new SslServerAuthenticationOptions
         {
             ServerCertificate = chain is null ? own : null,
             ServerCertificateContext = chain,
             ClientCertificateRequired = options.ClientCertificates != ClientCertificateMode.None,
             AllowTlsResume = options.ClientCertificates == ClientCertificateMode.None,
-            CertificateChainPolicy = PolicyFor(options.ClientAuthorities),
+            CertificateChainPolicy = trust,
             CertificateRevocationCheckMode = X509RevocationMode.NoCheck,
             RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
                 errors == SslPolicyErrors.None
@@ -31,14 +32,15 @@ internal static class TlsHandshake
     public static SslClientAuthenticationOptions For(TlsClientOptions options, string host)
     {
         X509Certificate2? own = options.Certificate?.Invoke();
-        SslStreamCertificateContext? chain = own is null ? null : CertificateChains.Find(own);
+        X509ChainPolicy? trust = PolicyFor(options.Authorities);
+        SslStreamCertificateContext? chain = own is null ? null : CertificateChains.Find(own, trust);
         return new SslClientAuthenticationOptions
         {
             TargetHost = options.TargetHost ?? host,
             ClientCertificates = own is null || chain is not null ? null : [own],
             ClientCertificateContext = chain,
             AllowTlsResume = own is null,
-            CertificateChainPolicy = PolicyFor(options.Authorities),
+            CertificateChainPolicy = trust,
             CertificateRevocationCheckMode = X509RevocationMode.NoCheck,
         };
     }

@@ -6,13 +6,12 @@ using Coordination.Transports.Tcp.Tls;
 
 namespace Coordination.Tests.Transports.Tcp.Tls;
 
-/// <summary>
-/// .NET tries to resume a TLS session if the server has a host name. The certificates are then not sent again.
-/// </summary>
+/// <summary>What .NET does by itself in each handshake with a host name.</summary>
 public sealed class RepeatedHandshakeTests
 {
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
+    /// <summary>In a resumed TLS session the certificates are not sent again.</summary>
     [Theory]
     [InlineData(ClientCertificateMode.None)]
     [InlineData(ClientCertificateMode.Want)]
@@ -48,6 +47,31 @@ public sealed class RepeatedHandshakeTests
 
             Assert.Equal(round, await received);
         }
+    }
+
+    /// <summary>If the URL is silent, a download would hold each handshake up for 15 s.</summary>
+    [Fact]
+    public async Task An_issuer_among_the_authorities_is_not_downloaded()
+    {
+        using var web = new TcpListener(IPAddress.Loopback, 0);
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        web.Start();
+        listener.Start();
+        using var root = new TestAuthority { Url = $"http://{web.LocalEndpoint}/root.crt" };
+        using X509Certificate2 issued = root.Issue("CN=offline.test");
+        var server = new TlsServerOptions
+        {
+            Certificate = () => issued,
+            ClientCertificates = ClientCertificateMode.Need,
+            ClientAuthorities = () => root.Authorities,
+        };
+        var client = new TlsClientOptions { Certificate = () => issued, Authorities = () => root.Authorities };
+
+        await Task.WhenAll(
+            SendAsync(listener, TlsHandshake.For(server), 1),
+            ReceiveAsync(listener, TlsHandshake.For(client, "offline.test")));
+
+        Assert.False(web.Pending());
     }
 
     private static async Task SendAsync(TcpListener listener, SslServerAuthenticationOptions options, byte value)

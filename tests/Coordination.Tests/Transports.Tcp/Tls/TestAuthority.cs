@@ -30,6 +30,9 @@ internal sealed class TestAuthority : IDisposable
 
     public X509Certificate2Collection Authorities => [_own];
 
+    /// <summary>The URL of its own certificate, which it writes into those that it issues; null for none.</summary>
+    public string? Url { get; init; }
+
     public X509Certificate2 Issue(string subject, params IPAddress[] addresses)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -38,6 +41,8 @@ internal sealed class TestAuthority : IDisposable
         foreach (IPAddress address in addresses)
             names.AddIpAddress(address);
         request.CertificateExtensions.Add(names.Build());
+        if (Url is not null)
+            request.CertificateExtensions.Add(new X509AuthorityInformationAccessExtension(ocspUris: null, [Url]));
         byte[] serial = RandomNumberGenerator.GetBytes(8);
         using X509Certificate2 issued = request.Create(_own, _own.NotBefore, _own.NotAfter, serial);
         using X509Certificate2 whole = issued.CopyWithPrivateKey(key);

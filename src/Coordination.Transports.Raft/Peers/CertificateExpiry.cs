@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Coordination.Transports.Tcp.Tls;
 using Coordination.Work;
 using Microsoft.Extensions.Logging;
 
@@ -43,7 +44,11 @@ internal sealed class CertificateExpiry : IDisposable
         string? fault;
         try
         {
-            fault = FindFault(_tls.Certificate(), "its certificate")
+            X509Certificate2 own = _tls.Certificate();
+            fault = FindFault(own, "its certificate")
+                ?? CertificateChains.AuthoritiesOf(own)
+                    .Select(authority => FindFault(authority, $"the authority {authority.Subject} in its chain"))
+                    .FirstOrDefault(found => found is not null)
                 ?? FindFault(_tls.Authorities().MaxBy(authority => authority.NotAfter), "its newest authority");
         }
         catch (Exception error)

@@ -4,6 +4,7 @@ using Coordination.Testing;
 using Coordination.Tests.Ensemble;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Peers;
+using Coordination.Transports.Tcp.Tls;
 using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Peers;
@@ -11,15 +12,19 @@ namespace Coordination.Tests.Transports.Raft.Peers;
 public sealed class CertificateExpiryTests
 {
     [Theory]
-    [InlineData(5, 100, "its certificate is valid only until")]
-    [InlineData(100, 5, "its newest authority is valid only until")]
-    public Task One_warning_comes_in_the_last_tenth_of_the_time(int ownHours, int authorityHours, string fault) =>
+    [InlineData(5, 100, 100, "its certificate is valid only until")]
+    [InlineData(100, 5, 100, "the authority CN=Test in its chain is valid only until")]
+    [InlineData(100, 100, 5, "its newest authority is valid only until")]
+    public Task One_warning_comes_in_the_last_tenth_of_the_time(
+        int ownHours, int betweenHours, int authorityHours, string fault) =>
         Simulation.RunAsync(1, async simulation =>
     {
         TimeProvider time = simulation.TimeProvider;
         using X509Certificate2 own = Make(time.GetUtcNow(), ownHours);
         using X509Certificate2 authority = Make(time.GetUtcNow(), authorityHours);
         using X509Certificate2 former = Make(time.GetUtcNow(), 1);
+        using X509Certificate2 between = Make(time.GetUtcNow(), betweenHours);
+        CertificateChains.Add(own, [between]);
         var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => [former, authority] };
         var log = new RecordingLogger();
         using var expiry = new CertificateExpiry(1, tls, time, log);

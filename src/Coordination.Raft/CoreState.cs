@@ -106,6 +106,12 @@ internal sealed class CoreState
     /// </summary>
     public int DrawPatience() => Config.ElectionTicks + _lot.Draw(Config.ElectionTicks + 1);
 
+    /// <summary>
+    /// Draws how long a follower waits for its leader. It serves its clients for two election time-outs without one
+    /// (RAFT.md §6.2). So the range ends earlier, and leaves time for the election.
+    /// </summary>
+    public int DrawPatienceWithLeader() => Config.ElectionTicks + _lot.Draw((Config.ElectionTicks / 2) + 1);
+
     public void Enter(long term)
     {
         RaftInvariantException.Require(term > Term, "Terms never decrease.");

@@ -110,7 +110,7 @@ internal static class Following
         if (state.Role != RaftRole.Follower || state.Leader != from)
         {
             Follow(state, state.Term, from);
-            state.Patience = state.DrawPatience();
+            state.Patience = state.DrawPatienceWithLeader();
         }
 
         state.Elapsed = 0;

@@ -23,7 +23,7 @@ internal sealed record RaftConfig
 
     /// <summary>
     /// The election time-out. A follower waits for a leader for this time, and for a random time of up to half of
-    /// it. Between elections that part is twice as long. A leader without a quorum steps down after it. Default: 10.
+    /// it. For a candidate that part is twice as long. A leader without a quorum steps down after it. Default: 10.
     /// </summary>
     public int ElectionTicks { get; init; } = 10;
 

@@ -28,10 +28,11 @@ internal sealed class PeerLink(
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Idle = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan GraceOfDns = TimeSpan.FromMilliseconds(250); // Half a usual election time-out.
 
     private readonly IWorkScheduler _scheduler = scheduler;
     private readonly PeerOutage _outage = new(links.Time);
-    private readonly HostLookups _lookups = new(scheduler, Dns.GetHostAddresses);
+    private readonly HostLookups _lookups = new(scheduler, Dns.GetHostAddresses, GraceOfDns);
     private byte[] _buffer = new byte[PieceBytes];
     private Socket? _socket;
     private Stream? _stream;

@@ -13,11 +13,9 @@ namespace Coordination.Transports.Tcp.Client;
 /// </summary>
 /// <param name="scheduler">The scheduler that runs the lookups.</param>
 /// <param name="resolve">Resolves a name, and may block.</param>
-internal sealed class HostLookups(IWorkScheduler scheduler, Func<string, IPAddress[]> resolve)
+/// <param name="grace">How long to wait for a fresh answer if there is an earlier one.</param>
+internal sealed class HostLookups(IWorkScheduler scheduler, Func<string, IPAddress[]> resolve, TimeSpan grace)
 {
-    // How long a fresh answer is waited for if there is an earlier one. It is half of a usual election time-out.
-    private static readonly TimeSpan Grace = TimeSpan.FromMilliseconds(250);
-
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Lookup> _latest = [];
 
@@ -32,7 +30,7 @@ internal sealed class HostLookups(IWorkScheduler scheduler, Func<string, IPAddre
     public IPAddress[] Find(string host, TimeSpan patience, CancellationToken cancellationToken = default)
     {
         Lookup lookup = Begin(host);
-        lookup.Ended.Wait(lookup.Addresses is null ? patience : Grace, cancellationToken);
+        lookup.Ended.Wait(lookup.Addresses is null ? patience : grace, cancellationToken);
         if (lookup.Addresses is { } addresses)
             return addresses;
         lookup.Failure?.Throw();

@@ -8,6 +8,9 @@ namespace Coordination.Transports.Tcp.Client;
 /// </summary>
 internal sealed class ServerAddresses(HostAddress[] servers, HostLookups lookups)
 {
+    /// <summary>How long a client waits for a fresh answer. An old address may cost a third of its session.</summary>
+    public static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
+
     private bool _hasBegun;
 
     /// <summary>Waits for the addresses of a server on the caller's thread.</summary>

@@ -10,7 +10,7 @@ public sealed class HostLookupsTests
     private readonly Resolver _dns = new();
     private readonly HostLookups _lookups;
 
-    public HostLookupsTests() => _lookups = new HostLookups(_dns, _dns.Resolve);
+    public HostLookupsTests() => _lookups = new HostLookups(_dns, _dns.Resolve, grace: TimeSpan.Zero);
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 

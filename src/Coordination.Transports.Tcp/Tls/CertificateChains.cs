@@ -32,7 +32,10 @@ internal static class CertificateChains
     public static SslStreamCertificateContext? Find(X509Certificate2 certificate, X509ChainPolicy? trust)
     {
         X509Certificate2Collection authorities = AuthoritiesOf(certificate);
-        if (authorities.Count == 0 && trust?.CustomTrustStore.Any(one => one.Subject == certificate.Issuer) == true)
+
+        // For a certificate without its key, .NET must search the stores of the system.
+        if (authorities.Count == 0 && certificate.HasPrivateKey
+            && trust?.CustomTrustStore.Any(one => one.Subject == certificate.Issuer) == true)
             authorities = trust.CustomTrustStore;
         return authorities.Count == 0
             ? null : SslStreamCertificateContext.Create(certificate, authorities, offline: true);

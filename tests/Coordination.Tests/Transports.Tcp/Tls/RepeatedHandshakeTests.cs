@@ -74,6 +74,17 @@ public sealed class RepeatedHandshakeTests
         Assert.False(web.Pending());
     }
 
+    [Fact]
+    public void A_certificate_without_its_key_is_left_to_the_system()
+    {
+        using var root = new TestAuthority();
+        using X509Certificate2 issued = root.Issue("CN=keyless.test");
+        using X509Certificate2 keyless = X509CertificateLoader.LoadCertificate(issued.RawData);
+        var client = new TlsClientOptions { Certificate = () => keyless, Authorities = () => root.Authorities };
+
+        Assert.Same(keyless, TlsHandshake.For(client, "server.test").ClientCertificates?[0]);
+    }
+
     private static async Task SendAsync(TcpListener listener, SslServerAuthenticationOptions options, byte value)
     {
         using TcpClient connection = await listener.AcceptTcpClientAsync(Cancelled);

@@ -22,7 +22,7 @@ internal sealed class CertificateExpiry : IDisposable
     private readonly ILogger _logger;
     private readonly ITimer _timer;
     private int _isLooking;
-    private long? _warnedAt;
+    private (string? Fault, long At) _warned;
 
     public CertificateExpiry(byte self, PeerTlsOptions tls, TimeProvider time, ILogger logger)
     {
@@ -44,26 +44,29 @@ internal sealed class CertificateExpiry : IDisposable
         string? fault;
         try
         {
-            X509Certificate2 own = _tls.Certificate();
-            fault = FindFault(own, "its certificate")
-                ?? CertificateChains.AuthoritiesOf(own)
-                    .Select(authority => FindFault(authority, $"the authority {authority.Subject} in its chain"))
-                    .FirstOrDefault(found => found is not null)
-                ?? FindFault(_tls.Authorities().MaxBy(authority => authority.NotAfter), "its newest authority");
+            fault = FindFault(_tls.Certificate(), _tls.Authorities());
         }
         catch (Exception error)
         {
             fault = $"its certificate or its authorities cannot be read: {error.Message.TrimEnd('.')}";
         }
 
-        if (fault is not null && (_warnedAt is not { } last || _time.GetElapsedTime(last) >= Repetition))
+        if (fault is not null && (fault != _warned.Fault || _time.GetElapsedTime(_warned.At) >= Repetition))
         {
-            _warnedAt = _time.GetTimestamp();
+            _warned = (fault, _time.GetTimestamp());
             PeerLog.Expires(_logger, _self, fault);
         }
 
         Volatile.Write(ref _isLooking, 0);
     }
+
+    private string? FindFault(X509Certificate2 own, X509Certificate2Collection trusted) =>
+        FindFault(own, "its certificate")
+        ?? FindFault(trusted.MaxBy(authority => authority.NotAfter), "its newest authority")
+        ?? trusted.Where(authority => authority.Subject == own.Issuer).OrderBy(issuer => issuer.NotAfter).TakeLast(1)
+            .Concat(CertificateChains.AuthoritiesOf(own))
+            .Select(authority => FindFault(authority, $"the authority {authority.Subject} in its chain"))
+            .FirstOrDefault(fault => fault is not null);
 
     private string? FindFault(X509Certificate2? certificate, string name)
     {

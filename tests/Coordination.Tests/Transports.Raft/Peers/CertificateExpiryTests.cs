@@ -36,10 +36,30 @@ public sealed class CertificateExpiryTests
         Assert.Contains(fault, Assert.Single(log.Lines).Text, StringComparison.Ordinal);
     });
 
-    private static X509Certificate2 Make(DateTimeOffset now, int hours)
+    [Fact]
+    public Task The_warning_of_a_trusted_issuer_does_not_hide_that_of_the_certificate() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        TimeProvider time = simulation.TimeProvider;
+        using X509Certificate2 own = Make(time.GetUtcNow(), 5);
+        using X509Certificate2 issuer = Make(time.GetUtcNow(), 2);
+        using X509Certificate2 root = Make(time.GetUtcNow(), 100, "CN=Root");
+        var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => [root, issuer] };
+        var log = new RecordingLogger();
+        using var expiry = new CertificateExpiry(1, tls, time, log);
+
+        await time.DelayAsync(TimeSpan.FromHours(5));
+
+        Assert.Collection(
+            log.Lines,
+            line => Assert.Contains("the authority CN=Test", line.Text, StringComparison.Ordinal),
+            line => Assert.Contains("its certificate is valid", line.Text, StringComparison.Ordinal));
+    });
+
+    private static X509Certificate2 Make(DateTimeOffset now, int hours, string subject = "CN=Test")
     {
         using var key = ECDsa.Create();
-        var request = new CertificateRequest("CN=Test", key, HashAlgorithmName.SHA256);
+        var request = new CertificateRequest(subject, key, HashAlgorithmName.SHA256);
         return request.CreateSelfSigned(now, now.AddHours(hours));
     }
 }

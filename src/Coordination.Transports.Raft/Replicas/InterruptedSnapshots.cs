@@ -7,17 +7,17 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="time">The clock.</param>
 internal sealed class InterruptedSnapshots(TimeProvider time)
 {
-    // An older version has deleted its file, and does not say so.
+    // A receiver of an older version has deleted its file, and does not say so.
     private const int MostVainAttempts = 4;
 
-    /// <summary>How long both sides keep their files. Each may be as large as the whole tree.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    /// <summary>How long both sides keep their files. The sender waits less long for an ordinary part.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private readonly Dictionary<byte, OutgoingSnapshot> _kept = [];
 
     public bool IsEmpty => _kept.Count == 0;
 
-    /// <summary>Takes over a transfer with its file. It is kept if the receiver has a part.</summary>
+    /// <summary>Takes over a transfer with its file. It is kept if the receiver may still have a part.</summary>
     public void Add(byte peer, OutgoingSnapshot sending)
     {
         if (sending is { ConfirmedBytes: > 0, VainAttempts: < MostVainAttempts })

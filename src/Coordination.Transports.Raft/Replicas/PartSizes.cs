@@ -4,7 +4,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <remarks>
 /// Heartbeats wait behind a part. If that takes an election time-out, and the leader needs the receiver for its
 /// majority, it steps down. The part is sent again in the next term, and would be so for ever. So a repetition
-/// in a new term halves the size. One in the same term doubles it, as the writes may have outrun small parts.
+/// in a new term halves the size. A new one in the same term doubles it, as the writes may have outrun small parts.
 /// </remarks>
 /// <param name="time">The clock.</param>
 internal sealed class PartSizes(TimeProvider time)

@@ -58,7 +58,7 @@ public sealed class LostConnectionTests
     });
 
     [Fact]
-    public Task A_snapshot_whose_sender_has_gone_leaves_nothing_on_the_disk_after_a_minute() =>
+    public Task A_snapshot_whose_sender_has_gone_leaves_nothing_on_the_disk_after_two_minutes() =>
         Simulation.RunAsync(3, async simulation =>
     {
         var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(5) } };
@@ -81,7 +81,7 @@ public sealed class LostConnectionTests
             await world.PassAsync(1);
         Assert.True(IsReceiving());
         await world.StopAsync(leader);
-        await world.PassAsync(59_000);
+        await world.PassAsync(119_000);
         Assert.True(IsReceiving());
         await world.PassAsync(2_000);
 

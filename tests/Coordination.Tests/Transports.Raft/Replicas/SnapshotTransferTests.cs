@@ -94,8 +94,8 @@ public sealed class SnapshotTransferTests
         await world.StopAllAsync();
     });
 
-    [Theory, InlineData(1, 0), InlineData(61, 1)]
-    public Task The_leader_closes_its_file_after_a_minute_or_when_it_stops(int seconds, int closed) =>
+    [Theory, InlineData(1, 0), InlineData(121, 1)]
+    public Task The_leader_closes_its_file_after_two_minutes_or_when_it_stops(int seconds, int closed) =>
         Simulation.RunAsync(1, async simulation =>
     {
         (MemberWorld world, byte away) = await BeginAsync(simulation);

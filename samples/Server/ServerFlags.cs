@@ -319,13 +319,13 @@ internal sealed class ServerFlags
     {
         if (_peerCertificate is null && _peerKey is null && _peerAuthorities is null)
             return true;
-        if (_peerCertificate is null || _peerKey is null || _peerAuthorities is null)
+        if (_peerCertificate is null || _peerKey is null || _peerAuthorities is not { } readAuthorities)
             return false;
         var certificate = new PemCertificate(_peerCertificate, _peerKey, _logger);
         replica.PeerTls = new PeerTlsOptions
         {
             Certificate = () => certificate.Current,
-            Authorities = _peerAuthorities,
+            Authorities = readAuthorities,
         };
         return true;
     }

@@ -11,7 +11,7 @@ namespace Coordination.Transports.Raft;
 /// replica.PeerTls = new PeerTlsOptions
 /// {
 ///     Certificate = () => certificate.Current,
-///     Authorities = () => PemCertificate.ReadAuthorities(authorities),
+///     Authorities = readAuthorities,
 /// };
 /// </code></example>
 public sealed class PeerTlsOptions
@@ -25,6 +25,7 @@ public sealed class PeerTlsOptions
 
     /// <summary>
     /// Returns the authorities that issue the members' certificates. It is called like <see cref="Certificate"/>.
+    /// <see cref="Tcp.Tls.PemCertificate.ReadAuthorities"/> reads them from a file.
     /// </summary>
     public required Func<X509Certificate2Collection> Authorities { get; init; }
 

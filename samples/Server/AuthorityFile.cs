@@ -5,27 +5,29 @@ using Coordination.Transports.Tcp.Tls;
 namespace Coordination.Samples.Server;
 
 /// <summary>A PEM file with the authorities that the server trusts.</summary>
-internal static class AuthorityFile
+/// <param name="Read">Reads the present authorities. A pipe is read only once.</param>
+/// <param name="WasEmpty">Whether the file had no valid certificate when it was opened.</param>
+internal sealed record AuthorityFile(Func<X509Certificate2Collection> Read, bool WasEmpty)
 {
-    /// <summary>
-    /// Returns a function that reads the present authorities; null if the file has no valid certificate. A pipe is
-    /// read only once.
-    /// </summary>
-    public static Func<X509Certificate2Collection>? TryOpen(string path)
+    public static AuthorityFile Open(string path)
     {
         using StreamReader file = File.OpenText(path);
-        var first = new X509Certificate2Collection();
+        X509Certificate2Collection first = Parse(file.ReadToEnd());
+        return new AuthorityFile(
+            file.BaseStream.CanSeek ? () => PemCertificate.ReadAuthorities(path) : () => first, first.Count == 0);
+    }
+
+    private static X509Certificate2Collection Parse(string text)
+    {
         try
         {
-            first.ImportFromPem(file.ReadToEnd());
+            var authorities = new X509Certificate2Collection();
+            authorities.ImportFromPem(text);
+            return authorities;
         }
         catch (CryptographicException)
         {
-            return null;
+            return [];
         }
-
-        if (first.Count == 0)
-            return null;
-        return file.BaseStream.CanSeek ? () => PemCertificate.ReadAuthorities(path) : () => first;
     }
 }

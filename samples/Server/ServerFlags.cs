@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net;
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using Coordination.Ensemble;
 using Coordination.Transports.InMemory;
 using Coordination.Transports.Raft;
@@ -42,11 +41,11 @@ internal sealed class ServerFlags
     private int? _tlsPort;
     private string? _certificate;
     private string? _key;
-    private Func<X509Certificate2Collection>? _authorities;
+    private AuthorityFile? _authorities;
     private ClientCertificateMode _clientCertificates;
     private string? _peerCertificate;
     private string? _peerKey;
-    private Func<X509Certificate2Collection>? _peerAuthorities;
+    private AuthorityFile? _peerAuthorities;
 
     private ServerFlags(ILogger logger, bool isDurable)
     {
@@ -119,6 +118,8 @@ internal sealed class ServerFlags
     {
         if (_tlsPort is null && (_key is not null || _authorities is not null || _clientCertificates != default))
             logger.LogWarning("--tls-key, --tls-ca and --tls-client-auth have no effect without --tls-port.");
+        else if (_authorities is { WasEmpty: true })
+            logger.LogWarning("--tls-ca has no valid certificate. Until it has one, client certificates are refused.");
     }
 
     private static bool IsOfFile(Exception error) => error is IOException or UnauthorizedAccessException;
@@ -184,7 +185,7 @@ internal sealed class ServerFlags
             && Is(own.AcceptedPeerSecret = File.ReadAllText(value).Trim()),
         "--peer-tls-cert" => CanRead(value) && Is(_peerCertificate = value),
         "--peer-tls-key" => CanRead(value) && Is(_peerKey = value),
-        "--peer-tls-ca" => File.Exists(value) && Is(_peerAuthorities = AuthorityFile.TryOpen(value)),
+        "--peer-tls-ca" => File.Exists(value) && !(_peerAuthorities = AuthorityFile.Open(value)).WasEmpty,
         "--backup" => value.Length > 0 && Is(Stored.Backup = value),
         "--restore" => CanRead(value) && Is(Stored.Restored = value),
         "--import" => Directory.Exists(value) && Is(Stored.Imported = value),
@@ -194,7 +195,7 @@ internal sealed class ServerFlags
         "--four-letter-words" => TryAllow(value.Split(',')),
         "--tls-cert" => CanRead(value) && Is(_certificate = value),
         "--tls-key" => CanRead(value) && Is(_key = value),
-        "--tls-ca" => File.Exists(value) && Is(_authorities = AuthorityFile.TryOpen(value)),
+        "--tls-ca" => File.Exists(value) && Is(_authorities = AuthorityFile.Open(value)),
         "--tls-client-auth" => value is "none" or "want" or "need"
             && Enum.TryParse(value, ignoreCase: true, out _clientCertificates),
         "--sasl-user" => TryAddUser(value),
@@ -319,7 +320,7 @@ internal sealed class ServerFlags
     {
         if (_peerCertificate is null && _peerKey is null && _peerAuthorities is null)
             return true;
-        if (_peerCertificate is null || _peerKey is null || _peerAuthorities is not { } readAuthorities)
+        if (_peerCertificate is null || _peerKey is null || _peerAuthorities?.Read is not { } readAuthorities)
             return false;
         var certificate = new PemCertificate(_peerCertificate, _peerKey, _logger);
         replica.PeerTls = new PeerTlsOptions
@@ -354,7 +355,7 @@ internal sealed class ServerFlags
             {
                 Certificate = () => certificate.Current,
                 ClientCertificates = _clientCertificates,
-                ClientAuthorities = _authorities,
+                ClientAuthorities = _authorities?.Read,
             },
         };
         options.FourLetterWords.Clear();

@@ -100,15 +100,36 @@ public sealed class ServerFlagsTests
         Assert.Equal("--import-log is of no use without --import.", fault);
     }
 
-    [Theory, InlineData("--tls-ca"), InlineData("--peer-tls-ca")]
-    public void A_file_of_authorities_without_a_certificate_is_a_wrong_flag(string flag)
+    [Fact]
+    public void Authorities_of_peers_without_a_certificate_are_a_wrong_flag()
     {
         DirectoryInfo folder = WriteCertificate(out _, out string key);
 
-        ServerFlags.Parse(["--data", "d", flag, key], out string? fault);
+        ServerFlags.Parse(["--data", "d", "--peer-tls-ca", key], out string? fault);
 
         folder.Delete(recursive: true);
-        Assert.StartsWith($"{flag} is '{key}'", fault, StringComparison.Ordinal);
+        Assert.StartsWith($"--peer-tls-ca is '{key}'", fault, StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData("none"), InlineData("need")]
+    public void Authorities_of_clients_may_be_written_after_the_start(string demand)
+    {
+        using var log = new RecordingLogger();
+        DirectoryInfo folder = WriteCertificate(out string certificate, out string key);
+        string late = Path.Combine(folder.FullName, "late");
+        File.WriteAllText(late, "");
+
+        ServerFlags flags = Parse(
+            "--tls-port", "0", "--tls-cert", certificate, "--tls-key", key, "--tls-ca", late,
+            "--tls-client-auth", demand);
+        flags.WarnOfUnusedTls(log);
+        int? before = flags.TlsServer?.Tls?.ClientAuthorities?.Invoke().Count;
+        File.Copy(certificate, late, overwrite: true);
+        int? after = flags.TlsServer?.Tls?.ClientAuthorities?.Invoke().Count;
+
+        folder.Delete(recursive: true);
+        Assert.Equal((0, 1), (before, after));
+        Assert.StartsWith("--tls-ca has no valid", Assert.Single(log.Lines).Text, StringComparison.Ordinal);
     }
 
     [Fact]

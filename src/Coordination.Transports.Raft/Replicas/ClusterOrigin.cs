@@ -46,9 +46,9 @@ internal readonly record struct ClusterOrigin(
     /// cluster never see zxids or fencing tokens go back, however often a backup is restored.
     /// </summary>
     /// <remarks>
-    /// If a clock is or was wrong, the tree may be ahead of that count. The count is then added to its zxid at a
-    /// hundredth of the speed, which keeps the sum small and allows for 20,000 entries a second on average. A later
-    /// restoration whose count has passed the tree may begin below that sum.
+    /// The first zxid comes from the founders' clocks. After a wrong clock, the tree's last zxid may be higher. Then
+    /// the first zxid is that one plus a hundredth of the clocks' value. This keeps two restorations in order if the
+    /// first cluster writes under 20,000 entries a second, and the clocks do not pass the tree between them.
     /// </remarks>
     public static ClusterOrigin Of(ReadOnlySpan<Member> founders, ZnodeTree tree)
     {

@@ -49,7 +49,7 @@ internal sealed class Exchanges(
     // The last index seen at each tick, back to the longest lag.
     private readonly Queue<(long At, long Seen)> _history = new();
 
-    private readonly List<(long Index, (AttachSessionRequest, Zxid) Command)> _moved = [];
+    private readonly List<Move> _moved = [];
     private readonly BriefWaits _waits = new(patience / 40); // Half a tick.
     private readonly SleepGuard _sleeps = new(ensemble.Held, (long)(patience.TotalSeconds * time.TimestampFrequency));
     private int _ticks;
@@ -163,7 +163,7 @@ internal sealed class Exchanges(
     {
         if (origin.Replica != self && origin.Replica != 0
             && CommandCodec.TryReadAttach(entry.Payload[EntryOrigin.Length..], out AttachSessionRequest attach))
-            _moved.Add((entry.Index, (attach, cluster.ZxidAt(entry.Index))));
+            _moved.Add(new Move(entry.Index, attach, cluster.ZxidAt(entry.Index)));
         _seen = entry.Index;
     }
 
@@ -178,7 +178,8 @@ internal sealed class Exchanges(
 
         // Applying disconnects them too. So proofs go on counting even if the core never gets the ensemble.
         _moved.RemoveAll(move => move.Index <= Applied().Index);
-        if (_moved.Count > 0 && _waits.Try(wait => ensemble.TryLetGo(_moved.Select(move => move.Command), wait)))
+        if (_moved.Count > 0
+            && _waits.Try(wait => ensemble.TryLetGo(_moved.Select(move => (move.Request, move.Zxid)), wait)))
             _moved.Clear();
     }
 
@@ -236,4 +237,7 @@ internal sealed class Exchanges(
             (Answered: _answered, Self: self, Now),
             static (known, voter) => voter == known.Self ? known.Now : known.Answered[voter]);
     }
+
+    /// <summary>A committed entry that moves a session to another replica.</summary>
+    private readonly record struct Move(long Index, AttachSessionRequest Request, Zxid Zxid);
 }

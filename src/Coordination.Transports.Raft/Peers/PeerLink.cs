@@ -32,7 +32,7 @@ internal sealed class PeerLink(
 
     private readonly IWorkScheduler _scheduler = scheduler;
     private readonly PeerOutage _outage = new(links.Time);
-    private readonly HostLookups _lookups = new(scheduler, Dns.GetHostAddresses, GraceOfDns);
+    private readonly HostLookups _lookups = new(scheduler, links.Time, Dns.GetHostAddresses, GraceOfDns);
     private byte[] _buffer = new byte[PieceBytes];
     private Socket? _socket;
     private Stream? _stream;

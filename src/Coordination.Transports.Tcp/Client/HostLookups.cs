@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
@@ -12,12 +13,15 @@ namespace Coordination.Transports.Tcp.Client;
 /// or slow, its last answer counts: the host has most likely not moved. Any thread may use this class.
 /// </summary>
 /// <param name="scheduler">The scheduler that runs the lookups.</param>
+/// <param name="time">The clock.</param>
 /// <param name="resolve">Resolves a name, and may block.</param>
-/// <param name="grace">How long to wait for a fresh answer if there is an earlier one.</param>
-internal sealed class HostLookups(IWorkScheduler scheduler, Func<string, IPAddress[]> resolve, TimeSpan grace)
+/// <param name="grace">The age of an unanswered lookup from which an earlier answer counts.</param>
+internal sealed class HostLookups(
+    IWorkScheduler scheduler, TimeProvider time, Func<string, IPAddress[]> resolve, TimeSpan grace)
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Lookup> _latest = [];
+    private readonly ConcurrentDictionary<string, Answer> _answers = [];
 
     /// <summary>Asks for the addresses of a host, so that they are known if DNS is away later.</summary>
     public void Prepare(string host) => Begin(host);
@@ -30,52 +34,48 @@ internal sealed class HostLookups(IWorkScheduler scheduler, Func<string, IPAddre
     public IPAddress[] Find(string host, TimeSpan patience, CancellationToken cancellationToken = default)
     {
         Lookup lookup = Begin(host);
-        lookup.Ended.Wait(lookup.Addresses is null ? patience : grace, cancellationToken);
-        if (lookup.Addresses is { } addresses)
+        bool hasEnded = lookup.Call.HasEnded(GraceLeft(host, lookup) ?? patience, cancellationToken);
+        Answer last = _answers.GetValueOrDefault(host);
+        if (last.Addresses is { } addresses)
             return addresses;
-        lookup.Failure?.Throw();
+        if (hasEnded)
+            return lookup.Call.TakeResult();
+        last.Denial?.Throw();
         throw new SocketException((int)SocketError.TryAgain, string.Create(
             CultureInfo.InvariantCulture,
             $"the name '{host}' was not resolved within {patience.TotalSeconds} s; the DNS server may be away"));
     }
 
+    private TimeSpan? GraceLeft(string host, Lookup lookup) => _answers.GetValueOrDefault(host).Addresses is not null
+        ? TimeSpan.FromTicks(Math.Max(0, (grace - time.GetElapsedTime(lookup.BegunAt)).Ticks))
+        : null;
+
     private Lookup Begin(string host)
     {
         lock (_gate)
         {
-            if (_latest.TryGetValue(host, out Lookup? last) && !last.Ended.IsSet)
+            if (_latest.TryGetValue(host, out Lookup? last) && !last.Call.HasEnded(TimeSpan.Zero))
                 return last;
-            var next = new Lookup(() => resolve(host), last?.Addresses);
-            scheduler.PostApart(next);
-            return _latest[host] = next;
+            return _latest[host] = new Lookup(time.GetTimestamp(), new(scheduler, () => Ask(host)));
         }
     }
 
-    private sealed class Lookup(Func<IPAddress[]> resolve, IPAddress[]? earlier) : IThreadPoolWorkItem
+    private IPAddress[] Ask(string host)
     {
-        private volatile IPAddress[]? _addresses = earlier;
-
-        public ManualResetEventSlim Ended { get; } = new();
-
-        /// <summary>The newest answer; null if there was none, or if DNS has denied the name since.</summary>
-        public IPAddress[]? Addresses => _addresses;
-
-        public ExceptionDispatchInfo? Failure { get; private set; }
-
-        public void Execute()
+        try
         {
-            try
-            {
-                _addresses = resolve();
-            }
-            catch (Exception error)
-            {
-                Failure = ExceptionDispatchInfo.Capture(error); // For the threads that wait.
-                if (error is not SocketException { SocketErrorCode: SocketError.TryAgain })
-                    _addresses = null;
-            }
-
-            Ended.Set();
+            IPAddress[] addresses = resolve(host);
+            _answers[host] = new Answer(addresses, Denial: null);
+            return addresses;
+        }
+        catch (Exception error) when (error is not SocketException { SocketErrorCode: SocketError.TryAgain })
+        {
+            _answers[host] = new Answer(Addresses: null, ExceptionDispatchInfo.Capture(error));
+            throw;
         }
     }
+
+    private sealed record Lookup(long BegunAt, BlockingCall<IPAddress[]> Call);
+
+    private readonly record struct Answer(IPAddress[]? Addresses, ExceptionDispatchInfo? Denial);
 }

@@ -51,7 +51,8 @@ public sealed partial class TcpTransport : ITransport, IExplainedTransport, ISha
         Servers = connectionString;
         _hosts = [.. connectionString.Hosts];
         (Options.Random ?? Random.Shared).Shuffle(_hosts);
-        var lookups = new HostLookups(WorkScheduler.ThreadPool, Dns.GetHostAddresses, ServerAddresses.Grace);
+        var lookups = new HostLookups(
+            WorkScheduler.ThreadPool, Options.TimeProvider, Dns.GetHostAddresses, ServerAddresses.Grace);
         Resolve = Options.Resolve ?? new ServerAddresses(_hosts, lookups).Find;
         _order = new ServerOrder(this, _hosts, first: 0);
         _plainRetries = _hosts.Distinct().ToDictionary(static host => host, static _ => new PlainRetries());

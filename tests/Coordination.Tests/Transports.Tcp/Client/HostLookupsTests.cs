@@ -2,15 +2,17 @@ using System.Net;
 using System.Net.Sockets;
 using Coordination.Transports.Tcp.Client;
 using Coordination.Work;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.Transports.Tcp.Client;
 
 public sealed class HostLookupsTests
 {
     private readonly Resolver _dns = new();
+    private readonly FakeTimeProvider _time = new();
     private readonly HostLookups _lookups;
 
-    public HostLookupsTests() => _lookups = new HostLookups(_dns, _dns.Resolve, grace: TimeSpan.Zero);
+    public HostLookupsTests() => _lookups = new HostLookups(_dns, _time, _dns.Resolve, grace: TimeSpan.Zero);
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
@@ -25,6 +27,32 @@ public sealed class HostLookupsTests
 
         Assert.Equal(_dns.Address, Find());
         Assert.Equal("the name 'far' was not resolved within 0 s; the DNS server may be away", late.Message);
+    }
+
+    [Fact]
+    public void A_late_denial_is_the_reason_of_the_next_attempt()
+    {
+        (_dns.Fault, _dns.IsSilent) = (SocketError.HostNotFound, true);
+        _lookups.Prepare("far");
+        Assert.Single(_dns.Waiting).Execute();
+
+        SocketException next = Assert.Throws<SocketException>(() => _lookups.Find("far", TimeSpan.Zero, Cancelled));
+
+        Assert.Equal(SocketError.HostNotFound, next.SocketErrorCode);
+    }
+
+    [Fact]
+    public void The_wait_for_a_fresh_answer_does_not_begin_again_with_each_attempt()
+    {
+        TimeSpan grace = TimeSpan.FromDays(1);
+        var lookups = new HostLookups(_dns, _time, _dns.Resolve, grace);
+        lookups.Prepare("far");
+        _dns.IsSilent = true;
+        Assert.Throws<OperationCanceledException>(() => lookups.Find("far", grace, new CancellationToken(true)));
+
+        _time.Advance(grace);
+
+        Assert.Equal([_dns.Address], lookups.Find("far", grace, Cancelled));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
+using System.Runtime.ExceptionServices;
 using Coordination.Work;
 
-namespace Coordination.Transports.Raft.Peers;
+namespace Coordination.Transports.Tcp.Client;
 
 /// <summary>A call that may block for long and cannot be cancelled. It runs on a thread of its own.</summary>
 internal sealed class BlockingCall<T> : IThreadPoolWorkItem
@@ -8,7 +9,7 @@ internal sealed class BlockingCall<T> : IThreadPoolWorkItem
     private readonly ManualResetEventSlim _ended = new();
     private readonly Func<T> _call;
     private T _result = default!; // Not null: it is read only after the call has set it.
-    private Exception? _failure;
+    private ExceptionDispatchInfo? _failure;
 
     /// <summary>Begins the call.</summary>
     public BlockingCall(IWorkScheduler scheduler, Func<T> call)
@@ -17,10 +18,15 @@ internal sealed class BlockingCall<T> : IThreadPoolWorkItem
         scheduler.PostApart(this);
     }
 
-    public bool HasEnded(TimeSpan patience) => _ended.Wait(patience);
+    public bool HasEnded(TimeSpan patience, CancellationToken cancellationToken = default) =>
+        _ended.Wait(patience, cancellationToken);
 
     /// <summary>Returns the result of a call that has ended, or throws its exception.</summary>
-    public T TakeResult() => _failure is { } failure ? throw failure : _result;
+    public T TakeResult()
+    {
+        _failure?.Throw();
+        return _result;
+    }
 
     void IThreadPoolWorkItem.Execute()
     {
@@ -30,7 +36,7 @@ internal sealed class BlockingCall<T> : IThreadPoolWorkItem
         }
         catch (Exception failure)
         {
-            _failure = failure; // Thrown to the caller.
+            _failure = ExceptionDispatchInfo.Capture(failure); // Thrown to the caller.
         }
 
         _ended.Set();

@@ -20,5 +20,11 @@ public sealed partial class CoordinationEnsemble
             LogLevel.Information,
             "Ensemble {Ensemble} has stopped before {Connections} connections took their last answers.")]
         public static partial void StoppedLate(ILogger logger, string ensemble, int connections);
+
+        [LoggerMessage(
+            EventIds.FewUndelivered,
+            LogLevel.Warning,
+            "Undelivered is {Undelivered}, but Outstanding is {Outstanding}. A busy client may be cut off.")]
+        public static partial void FewUndelivered(ILogger logger, int undelivered, int outstanding);
     }
 }

@@ -53,6 +53,8 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
         _state.Sessions.RestoreAll();
         _cleanup = new PeriodicCleanup(_state);
         Telemetry.Add(this);
+        if (options.Limits.Undelivered < options.Limits.Outstanding)
+            Log.FewUndelivered(_logger, options.Limits.Undelivered, options.Limits.Outstanding);
         if (!options.BeginsSuspended)
             Log.Started(_logger, Name, tree.LastZxid.Value, tree.ZnodeCount);
     }

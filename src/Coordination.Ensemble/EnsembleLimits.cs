@@ -4,8 +4,7 @@ namespace Coordination.Ensemble;
 /// The limits for clients of one ensemble. They keep one client from using up another's memory (DESIGN.md §8).
 /// </summary>
 /// <remarks>
-/// Three limits depend on each other: <see cref="DataBytes"/>, <see cref="FrameBytes"/> and <see cref="PathBytes"/>. If
-/// only some of them are set, the others adapt. Values that contradict each other are refused.
+/// If <see cref="FrameBytes"/> is not set, it grows with <see cref="DataBytes"/>.
 /// </remarks>
 public sealed class EnsembleLimits
 {
@@ -15,7 +14,6 @@ public sealed class EnsembleLimits
     private const int DefaultPathBytes = 64 << 10;
 
     private int? _frameBytes;
-    private int? _pathBytes;
 
     /// <summary><see cref="DataBytes"/>, if it was set.</summary>
     internal int? SetDataBytes { get; private set; }
@@ -47,7 +45,7 @@ public sealed class EnsembleLimits
     /// </summary>
     public int DataBytes
     {
-        get => SetDataBytes ?? Math.Min(DefaultBytes, _frameBytes ?? DefaultBytes);
+        get => SetDataBytes ?? DefaultBytes;
         set => SetDataBytes = value;
     }
 
@@ -64,11 +62,7 @@ public sealed class EnsembleLimits
     /// <summary>
     /// The longest path in UTF-8, bytes, from 64 to 1 MiB. More is refused with <see cref="ErrorCode.BadArguments"/>.
     /// </summary>
-    public int PathBytes
-    {
-        get => _pathBytes ?? Math.Min(DefaultPathBytes, FrameBytes);
-        set => _pathBytes = value;
-    }
+    public int PathBytes { get; set; } = DefaultPathBytes;
 
     /// <summary>
     /// The most names in one path, from 8 to 2,048, the default. More are refused with

@@ -52,18 +52,6 @@ public sealed class EnsembleOptionsValidator : IValidateOptions<EnsembleOptions>
         Check(faults, nameof(limits.Undelivered), limits.Undelivered, 1_000, int.MaxValue, "answers and events");
         Check(faults, nameof(limits.LoggedChanges), limits.LoggedChanges, 0, 100_000_000, "changes");
         Check(faults, nameof(limits.LoggedBytes), limits.LoggedBytes, 0, 1L << 40, "bytes");
-        CheckOrder(faults, nameof(limits.FrameBytes), limits.FrameBytes, nameof(limits.DataBytes), limits.DataBytes);
-        CheckOrder(faults, nameof(limits.FrameBytes), limits.FrameBytes, nameof(limits.PathBytes), limits.PathBytes);
-        CheckOrder(
-            faults, nameof(limits.Undelivered), limits.Undelivered, nameof(limits.Outstanding), limits.Outstanding);
-    }
-
-    // Data and a path must each fit into a frame, and the answers to all unanswered requests into what may wait.
-    private static void CheckOrder(
-        ValidateOptionsResultBuilder faults, string larger, int value, string smaller, int least)
-    {
-        if (value < least)
-            Fail(faults, $"{larger} is {value}; it must not be less than {smaller}, which is {least}.");
     }
 
     private static void Check(

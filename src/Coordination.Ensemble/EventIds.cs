@@ -7,6 +7,7 @@ internal static class EventIds
     public const int EnsembleStopped = 2001;
     public const int EnsembleStoppedLate = 2002;
     public const int EnsembleFailed = 2003;
+    public const int FewUndelivered = 2004;
     public const int SessionOpened = 2010;
     public const int SessionSilent = 2011;
     public const int ConnectionClosed = 2020;

@@ -30,5 +30,12 @@ public sealed partial class CoordinationServer
             "The server refused a connection, as {MaxSockets} sockets are open. Earlier refusals that were not logged: "
             + "{Omitted}.")]
         public static partial void Refused(ILogger logger, int maxSockets, long omitted);
+
+        [LoggerMessage(
+            EventIds.NarrowPort,
+            LogLevel.Warning,
+            "{Option} is {Bytes} bytes, but the ensemble's DataBytes is {DataBytes}. Clients of this port may be "
+            + "unable to write or read the largest znodes.")]
+        public static partial void Narrow(ILogger logger, string option, int bytes, int dataBytes);
     }
 }

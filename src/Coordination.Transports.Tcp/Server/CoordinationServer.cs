@@ -31,6 +31,8 @@ public sealed partial class CoordinationServer : IAsyncDisposable
         Options = options;
         Logger = SteadyLogger.Apart<CoordinationServer>(options.LoggerFactory);
         Limits = FrameLimits.Of(options, ensemble.Options.Limits);
+        foreach ((string option, int bytes) in FrameLimits.FindNarrow(options, ensemble.Options.Limits))
+            Log.Narrow(Logger, option, bytes, ensemble.Options.Limits.DataBytes);
         Ports = PortGroup.Of(ensemble);
         StartedAt = options.TimeProvider.GetTimestamp();
         _listener = Listening.Listen(options.EndPoint);
@@ -92,9 +94,7 @@ public sealed partial class CoordinationServer : IAsyncDisposable
     /// <summary>Begins to listen.</summary>
     /// <param name="ensemble">The ensemble to serve.</param>
     /// <param name="options">The options. They must not be changed afterwards. Null for the defaults.</param>
-    /// <exception cref="OptionsValidationException">
-    /// An option is out of its range, or contradicts a limit of the ensemble.
-    /// </exception>
+    /// <exception cref="OptionsValidationException">An option is out of its range.</exception>
     /// <exception cref="SocketException">The address or the port is not available.</exception>
     public static CoordinationServer Start(CoordinationEnsemble ensemble, CoordinationServerOptions? options = null)
     {

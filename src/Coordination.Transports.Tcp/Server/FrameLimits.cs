@@ -1,13 +1,11 @@
-using System.Globalization;
 using Coordination.Ensemble;
 using Coordination.Protocol;
-using Microsoft.Extensions.Options;
 
 namespace Coordination.Transports.Tcp.Server;
 
 /// <summary>
-/// Computes a server's limits for frames, from its own options and the limits of its ensemble. Each request that the
-/// ensemble takes must fit into a frame, and everything that it holds must be readable.
+/// Computes a server's limits for frames, from its own options and the limits of its ensemble. By default, each
+/// request that the ensemble takes fits into a frame.
 /// </summary>
 internal static class FrameLimits
 {
@@ -20,36 +18,29 @@ internal static class FrameLimits
     /// <summary>A request's fields besides a path and data: lengths, versions, flags, bytes.</summary>
     private const int FieldBytes = 64;
 
-    /// <exception cref="OptionsValidationException">Two limits that were set contradict each other.</exception>
-    public static ProtocolLimits Of(CoordinationServerOptions options, EnsembleLimits ensemble)
+    public static ProtocolLimits Of(CoordinationServerOptions options, EnsembleLimits ensemble) => new()
     {
-        if (ensemble.SetDataBytes is { } data)
-        {
-            Check(nameof(options.MaxFrameBytes), options.SetMaxFrameBytes ?? int.MaxValue, data);
-            Check(nameof(options.MaxBufferedBytes), options.MaxBufferedBytes, data);
-        }
+        MaxFrameBytes = options.SetMaxFrameBytes ?? LongestOf(ensemble),
+        MaxPathBytes = Math.Max(ensemble.PathBytes, ProtocolLimits.DefaultMaxPathBytes),
+        MaxOperations = ensemble.MultiOperations,
+    };
 
-        return new ProtocolLimits
-        {
-            MaxFrameBytes = options.SetMaxFrameBytes ?? LongestOf(ensemble),
-            MaxPathBytes = Math.Max(ensemble.PathBytes, ProtocolLimits.DefaultMaxPathBytes),
-            MaxOperations = ensemble.MultiOperations,
-        };
+    /// <summary>Returns the options that are below the limit of data, if that was set.</summary>
+    public static IEnumerable<(string Option, int Bytes)> FindNarrow(
+        CoordinationServerOptions options, EnsembleLimits ensemble)
+    {
+        if (options.SetMaxFrameBytes < ensemble.SetDataBytes)
+            yield return (nameof(options.MaxFrameBytes), options.MaxFrameBytes);
+        if (options.MaxBufferedBytes < ensemble.SetDataBytes)
+            yield return (nameof(options.MaxBufferedBytes), options.MaxBufferedBytes);
     }
 
     // ZooKeeper's limit, in which data and path share the frame, unless the ensemble takes more than that.
-    private static int LongestOf(EnsembleLimits ensemble) => ensemble.FrameBytes > ProtocolLimits.DefaultMaxFrameBytes
-        ? ensemble.FrameBytes + ensemble.PathBytes + FieldBytes
-        : ProtocolLimits.DefaultMaxFrameBytes;
-
-    private static void Check(string option, int bytes, int data)
+    private static int LongestOf(EnsembleLimits ensemble)
     {
-        if (bytes >= data)
-            return;
-        string fault = string.Create(
-            CultureInfo.InvariantCulture,
-            $"{option} is {bytes} bytes, but the ensemble's DataBytes is {data}: clients could not write or read it.");
-        throw new OptionsValidationException(
-            nameof(CoordinationServerOptions), typeof(CoordinationServerOptions), [fault]);
+        int bytes = Math.Max(ensemble.FrameBytes, ensemble.DataBytes);
+        return bytes > ProtocolLimits.DefaultMaxFrameBytes
+            ? bytes + ensemble.PathBytes + FieldBytes
+            : ProtocolLimits.DefaultMaxFrameBytes;
     }
 }

@@ -34,14 +34,6 @@ public class EnsembleOptionsValidatorTests
             "Waiting is 0 requests; it must be from 1 to 10000000 requests.",
             options => options.Limits.Waiting = 0
         },
-        {
-            "FrameBytes is 2000; it must not be less than DataBytes, which is 3000.",
-            options => (options.Limits.FrameBytes, options.Limits.DataBytes) = (2_000, 3_000)
-        },
-        {
-            "Undelivered is 1000; it must not be less than Outstanding, which is 1001.",
-            options => (options.Limits.Undelivered, options.Limits.Outstanding) = (1_000, 1_001)
-        },
         { "SuperDigest has no colon; it must be user:hash.", options => options.SuperDigest = "root" },
         {
             "RequiredAuthSchemes has an empty entry; each must name a scheme.",
@@ -75,7 +67,7 @@ public class EnsembleOptionsValidatorTests
         var small = new EnsembleLimits { FrameBytes = 2_000 };
 
         Assert.Equal(5_000_000, large.FrameBytes);
-        Assert.Equal((2_000, 2_000), (small.DataBytes, small.PathBytes));
+        Assert.Equal((0xfffff, 65_536), (small.DataBytes, small.PathBytes));
     }
 
     [Fact]

@@ -238,18 +238,6 @@ public sealed class CoordinationServerTests
     }
 
     [Fact]
-    public void A_frame_that_is_shorter_than_the_data_it_must_carry_is_refused()
-    {
-        var error = Assert.Throws<OptionsValidationException>(() => TcpWorld.Start(
-            o => o.MaxFrameBytes = 2_000_000, o => o.Limits.DataBytes = 3_000_000));
-
-        Assert.Equal(
-            "MaxFrameBytes is 2000000 bytes, but the ensemble's DataBytes is 3000000: "
-            + "clients could not write or read it.",
-            error.Message);
-    }
-
-    [Fact]
     public async Task Who_asks_for_no_session_is_sent_away_in_time()
     {
         var time = new FakeTimeProvider();

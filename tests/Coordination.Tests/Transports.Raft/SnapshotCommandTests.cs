@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using Coordination.Ensemble;
+using Coordination.Tests.Ensemble;
 using Coordination.Transports;
 using Coordination.Transports.InMemory;
 using Coordination.Transports.Raft;
@@ -31,6 +32,20 @@ public sealed class SnapshotCommandTests : IDisposable
         await using InMemoryEnsemble ensemble = InMemoryEnsemble.Start();
 
         await RestoreAsync(ensemble.Transport, ensemble.Ensemble);
+    }
+
+    [Fact]
+    public async Task A_server_without_a_majority_sends_none()
+    {
+        var alone = new EnsembleUnderTest(options => options.ServesReadOnly = true);
+        alone.Connect().Create("/a");
+        alone.Ensemble.Suspend();
+        alone.Pass(2_000);
+        Assert.Equal("read-only", alone.Ensemble.Mode);
+
+        var refused = await Assert.ThrowsAsync<HttpRequestException>(() => DownloadAsync(alone.Ensemble));
+
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, refused.StatusCode);
     }
 
     private async Task RestoreAsync(ITransport transport, CoordinationEnsemble ensemble)

@@ -26,6 +26,7 @@ internal readonly record struct Advertisement(ServiceInstance Instance, bool IsL
     /// <param name="machineName">The name of the caller's machine.</param>
     public static bool IsElsewhere(ServiceInstance instance, string machineName) =>
         HostNames.IsOfEachMachine(instance.Address) && instance.Id.Contains('@', StringComparison.Ordinal)
+        && instance.Id.StartsWith(PlaceOf(instance), StringComparison.Ordinal) // Other ids are the application's.
         && !instance.Id.EndsWith("@" + machineName, StringComparison.Ordinal);
 
     /// <summary>

@@ -55,6 +55,10 @@ public sealed class EndpointListTests
         Assert.Equal("localhost:8080", Of("http", here, here with { Id = "localhost:8080@elsewhere" }));
     }
 
+    [Fact]
+    public void An_id_of_the_application_names_no_machine() =>
+        Assert.Equal("localhost:8080", Of("http", Both with { Address = "localhost", Id = "orders@blue" }));
+
     [Theory]
     [InlineData("https", "https://both:8443/")]
     [InlineData("http", "http://10.0.0.1/ http://both:8080/")]

@@ -69,6 +69,7 @@ try
 
     // Before its ports: another replica leads by then, and clients go on there.
     await served.DisposeAsync();
+    flags.Stored.AwaitBackup();
     return stopping.Status;
 }
 catch (OptionsValidationException error)

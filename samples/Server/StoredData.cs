@@ -57,9 +57,8 @@ internal sealed class StoredData
             signal.Cancel = true;
             try
             {
-                Zxid zxid;
-                lock (_saving) // Each signal has a thread of its own.
-                    zxid = ReplacedFile.Write(path, file => Save(replica, file));
+                using Lock.Scope alone = _saving.EnterScope(); // Each signal has a thread of its own.
+                Zxid zxid = ReplacedFile.Write(path, file => Save(replica, file));
                 logger.LogInformation("Saved all up to {Zxid} to {Path}.", zxid, path);
             }
             catch (Exception error) when (IsOrdinary(error))
@@ -67,6 +66,9 @@ internal sealed class StoredData
                 logger.LogError(error, "The backup to {Path} has failed.", path);
             }
         });
+
+    /// <summary>Waits for a running backup. A script may ask for one just before it stops the server.</summary>
+    public void AwaitBackup() => _saving.EnterScope().Dispose();
 
     private static Zxid Save(RaftReplica replica, Stream file) =>
         replica.BackupAsync(file).AsTask().GetAwaiter().GetResult();

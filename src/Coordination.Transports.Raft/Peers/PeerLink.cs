@@ -48,6 +48,8 @@ internal sealed class PeerLink(
     private long _usedAt;
     private bool _hasDialledBeforeJoining;
     private bool _isDoubted;
+    private volatile bool _hasMoved;
+    private volatile string? _dialled; // The IP address and port of the running attempt to connect.
 
     /// <summary>How the other replica has dialled. That address is tried as well.</summary>
     public Sighting? Seen
@@ -58,6 +60,20 @@ internal sealed class PeerLink(
 
     /// <summary>Whether the link's addresses were configured. If not, they are from <see cref="Seen"/>.</summary>
     public bool IsConfigured { get; init; } = true;
+
+    /// <summary>
+    /// Sets <see cref="Seen"/>. A changed address is tried next and at once, because the old one of a pod is silent.
+    /// </summary>
+    public void OnDialled(Sighting seen)
+    {
+        Sighting? before = _seen;
+        _seen = seen;
+        if (before is null || before.Address == seen.Address)
+            return;
+        _hasMoved = true;
+        if (_dialled is { } dialled && dialled != seen.Address)
+            Abort();
+    }
 
     /// <summary>Queues a message. If too much is waiting, the message is dropped: any message may be lost.</summary>
     public void Send(PeerMessage message)
@@ -121,18 +137,20 @@ internal sealed class PeerLink(
 
     private bool TryDial()
     {
-        if (_refusedAt != 0 && links.Time.GetElapsedTime(_refusedAt) < Pause)
+        if (!_hasMoved && _refusedAt != 0 && links.Time.GetElapsedTime(_refusedAt) < Pause)
             return false;
         _outage.Try();
         using ActorThread.Absence absence = ActorThread.Leave(); // Connecting blocks, and waits for the application.
+        bool hasMoved = Interlocked.Exchange(ref _hasMoved, false);
         string[] known = KnownAddresses();
-        int turn = _turn++ % known.Length;
+        int turn = hasMoved ? known.Length - 1 : _turn++ % known.Length;
         _address = known[turn];
         IPEndPoint endPoint =
             PeerAddress.Resolve(_address, _losses / known.Length, host => _lookups.Find(host, links.Patience));
         Socket socket = _socket = PeerAddress.SocketFor(endPoint);
         if (IsOver)
             return false;
+        _dialled = endPoint.ToString();
         socket.NoDelay = true;
         PeerDialling.Connect(socket, endPoint, links.Patience);
         socket.SendTimeout = socket.ReceiveTimeout = (int)links.Patience.TotalMilliseconds;
@@ -142,7 +160,7 @@ internal sealed class PeerLink(
             ? links.Security.Dial(socket, self, peer, _address, isStranger: OnNewReplica)
             : links.Security.Dial(socket, self, peer, addresses[0], IsKnown, OnNewReplica);
         socket.Blocking = false; // The link only writes from here on, and must not block other actors.
-        _refusedAt = 0;
+        (_refusedAt, _dialled) = (0, null);
         _turn = turn; // The address works, so the next connection tries it first.
         _outage.End();
         PeerLog.Connected(links.Logger, self.Replica.ReplicaId, peer, _address);
@@ -165,7 +183,8 @@ internal sealed class PeerLink(
     }
 
     /// <summary>
-    /// The possible addresses of the other replica. A new address from <c>FindAddress</c> is tried first.
+    /// The possible addresses of the other replica. A new address from <c>FindAddress</c> is tried first. That of
+    /// <see cref="Seen"/> is the last in the list.
     /// </summary>
     private string[] KnownAddresses()
     {
@@ -236,7 +255,7 @@ internal sealed class PeerLink(
     {
         _stream?.Dispose();
         _socket?.Dispose();
-        (_stream, _socket) = (null, null);
+        (_stream, _socket, _dialled) = (null, null, null);
     }
 
     private void Lose(Exception error)

@@ -230,7 +230,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
 
             // A stranger with a cluster may have replaced the member, and may lead. One without only waits to be added.
             if (route.LeadsTo(from) || from.HasJoined)
-                route.Link.Seen = seen;
+                route.Link.OnDialled(seen);
             if (!route.LeadsTo(from))
                 Meet(from, seen);
         }

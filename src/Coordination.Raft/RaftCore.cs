@@ -86,11 +86,16 @@ internal sealed class RaftCore
     /// <summary>The last entry that is durable here.</summary>
     public long Stable => _state.Writes.StableIndex;
 
+    /// <summary>The latest round of heartbeats. A leader begins one for each request of a read index.</summary>
+    public long Round => _state.Reads.Round;
+
     /// <summary>
     /// Whether this member leads, and a majority of the voters among the given members has answered recently and has
     /// nearly all entries. Such members could continue without the others.
     /// </summary>
-    public bool CouldContinueWith(ReadOnlySpan<Member> members)
+    /// <param name="members">The members.</param>
+    /// <param name="round">A voter counts only if it has answered this <see cref="Round"/> or a later one.</param>
+    public bool CouldContinueWith(ReadOnlySpan<Member> members, long round)
     {
         if (_state.Leading is not { } leading)
             return false;
@@ -102,7 +107,8 @@ internal sealed class RaftCore
                 continue;
             voters++;
             bool isReady = member.Id == _state.Self
-                || (leading.Find(member.Id) is { IsActive: true } && Changes.HasNearlyAll(_state, leading, member.Id));
+                || (leading.Find(member.Id) is { IsActive: true, State: ProgressState.Replicate } peer
+                    && peer.Round >= round && Changes.HasNearlyAll(_state, leading, member.Id));
             missing += isReady ? 0 : 1;
         }
 
@@ -190,6 +196,8 @@ internal sealed class RaftCore
                 break;
             case RaftInput.PeerUnreachable lost when _state.Leading?.Find(lost.Peer) is { } peer:
                 Replicator.Lose(peer);
+                if (peer.Id == Successor)
+                    Transfers.GiveUp(_state, _state.Leading);
                 break;
             case RaftInput.PeerUnreachable lost when lost.Peer == _state.Leader && lost.Peer != 0:
                 Elections.SuspectLeader(_state);

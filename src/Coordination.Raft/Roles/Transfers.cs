@@ -35,8 +35,13 @@ internal static class Transfers
 
     public static void Tick(CoreState state, LeaderState leading)
     {
-        if (leading.Successor == 0 || ++leading.TicksOfTransfer < state.Config.ElectionTicks)
-            return;
+        if (leading.Successor != 0 && ++leading.TicksOfTransfer >= state.Config.ElectionTicks)
+            GiveUp(state, leading);
+    }
+
+    /// <summary>Ends the attempt, and appends the proposals that have waited for it.</summary>
+    public static void GiveUp(CoreState state, LeaderState leading)
+    {
         leading.Successor = 0;
         ReadOnlyMemory<Proposal>[] held = leading.Held.ToArray();
         leading.Held.Clear();
@@ -70,11 +75,15 @@ internal static class Transfers
         PeerProgress? best = null;
         foreach (PeerProgress peer in leading.Peers)
         {
-            bool isBetter = best is null || peer.Match > best.Match;
+            bool isBetter = best is null || RankOf(peer).CompareTo(RankOf(best)) > 0;
             if (peer.IsActive && isBetter && state.Members.Current.IsVoter(peer.Id))
                 best = peer;
         }
 
         return best?.Id ?? 0;
     }
+
+    // A member whose connection has just closed still counts as active, and may have the whole log.
+    private static (bool Follows, long Match) RankOf(PeerProgress peer) =>
+        (peer.State == ProgressState.Replicate, peer.Match);
 }

@@ -29,6 +29,11 @@ internal sealed partial class MemberChanges(
 
     private readonly Lock _gate = new();
     private readonly List<MemberChange> _wanted = [];
+
+    // The round of heartbeats at which the leader first saw a change. Its caller has begun that round or an earlier
+    // one, so a member that failed before the call has not answered it.
+    private readonly Dictionary<PeerMessage.Change, long> _rounds = [];
+    private int _ticksOfRounds;
     private Exception? _end;
     private Membership _members = roster.Settled;
     private long _term;
@@ -89,6 +94,9 @@ internal sealed partial class MemberChanges(
     {
         CountCalm(core);
         Lost.Tick(core);
+        _ticksOfRounds = (_ticksOfRounds + 1) % patience;
+        if (_ticksOfRounds == 0)
+            _rounds.Clear(); // A change may be cancelled, and requested again.
         Follow(core); // The core may know newer members.
         Membership settled = roster.Settled;
         if (roster.IsRemovedBy(settled))
@@ -144,7 +152,8 @@ internal sealed partial class MemberChanges(
             return;
 
         // Without a majority of the new members nothing more could be committed, not even the reversal of the change.
-        if (core.Members.With(wanted) is { } members && core.CouldContinueWith(members))
+        _rounds.TryAdd(change, core.Round);
+        if (core.Members.With(wanted) is { } members && core.CouldContinueWith(members, _rounds[change]))
             core.Step(new RaftInput.ChangeMembers(0, members));
     }
 

@@ -15,7 +15,7 @@ public static class CoordinationHealthCheckExtensions
     /// <remarks>
     /// <para><c>coordination-live</c> has the tag <c>live</c>. It fails if the client has stopped for good.</para>
     /// <para><c>coordination-ready</c> has the tag <c>ready</c>. It succeeds while the client is connected and has a
-    /// valid session.</para>
+    /// valid session. A replica of this process must also have caught up once since its start.</para>
     /// </remarks>
     /// <example><code>
     /// builder.Services.AddHealthChecks().AddCoordination();

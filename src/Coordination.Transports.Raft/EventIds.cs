@@ -56,4 +56,6 @@ internal static class EventIds
     public const int AwaitsMajority = 5068;
     public const int SnapshotHangs = 5069;
     public const int StartTakesLong = 5070;
+    public const int NotAmongMembers = 5071;
+    public const int SlowMessage = 5072;
 }

@@ -27,7 +27,7 @@ public sealed class RaftReplica : IAsyncDisposable
     private RaftReplica(RunningReplica running, byte id)
     {
         _running = running;
-        Transport = new ReplicaTransport(running.Ensemble);
+        Transport = new ReplicaTransport(running.Ensemble) { IsReady = () => running.IsReady };
         ReplicaMetrics.Add(running.Ensemble, id);
     }
 
@@ -50,6 +50,12 @@ public sealed class RaftReplica : IAsyncDisposable
     /// recipe.
     /// </summary>
     public bool IsLeader => Ensemble is { IsDisposed: false, Mode: "leader" or "standalone" };
+
+    /// <summary>
+    /// Whether this replica has caught up, takes writes, and votes unless it is an observer. In a rolling update, wait
+    /// for it before you stop the next member.
+    /// </summary>
+    public bool IsReady => _running.IsReady;
 
     /// <summary>
     /// The members of the cluster, as far as this replica knows them; empty until the cluster is founded. A new member
@@ -219,7 +225,7 @@ public sealed class RaftReplica : IAsyncDisposable
     /// Adds a member, and returns when it has all data and votes. Start its process before or during the call, with an
     /// empty directory and <see cref="RaftReplicaOptions.Peers"/> that name the present members and itself. For an
     /// existing member, the call changes its address, or whether it votes. A running member then announces the address
-    /// in its own options, if that is another one.
+    /// in its own options, if that is another one. An observer gets its data after the call: see <see cref="IsReady"/>.
     /// </summary>
     /// <param name="member">The member. Any replica of the cluster can add it.</param>
     /// <param name="cancellationToken">Stops the waiting. The member may still be added.</param>

@@ -15,4 +15,7 @@ internal interface IExplainedTransport
     /// Whether it leads to an ensemble of this process that has failed. <see cref="Obstacle"/> then has the reason.
     /// </summary>
     bool HasFailed => false;
+
+    /// <summary>Whether it leads to a replica of this process that was never seen to be a full member.</summary>
+    bool IsStarting => false;
 }

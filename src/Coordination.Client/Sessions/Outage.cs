@@ -37,6 +37,10 @@ internal sealed partial class Outage(LongWaits waits, IReadOnlyList<ITransport> 
     /// <summary>Whether every transport leads to an ensemble of this process that has failed.</summary>
     public bool IsByFailure => transports.All(static transport => transport is IExplainedTransport { HasFailed: true });
 
+    /// <summary>Whether a transport leads to a replica of this process that has not caught up yet.</summary>
+    public bool AwaitsReplica =>
+        transports.Any(static transport => transport is IExplainedTransport { IsStarting: true });
+
     /// <summary>A connection has ended, or could not be made.</summary>
     public void Closed(CloseReason why) => _last = why;
 

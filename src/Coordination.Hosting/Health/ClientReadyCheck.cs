@@ -10,7 +10,11 @@ internal sealed class ClientReadyCheck(ICoordinationClient client) : IHealthChec
         ConnectionState state = client.State;
         bool isConnected = state is ConnectionState.Connected or ConnectionState.ConnectedReadOnly;
         HealthCheckResult ready = ClientHealth.Ready(state, isConnected && client.Session.IsValid);
-        return Task.FromResult(ready.Status == HealthStatus.Unhealthy
-            ? new HealthCheckResult(context.Registration.FailureStatus, ready.Description) : ready);
+
+        // Other members may serve the client. But a rolling update stops one of them as soon as this host is ready.
+        if (client is CoordinationClient { Outage.AwaitsReplica: true } && ready.Status != HealthStatus.Unhealthy)
+            ready = HealthCheckResult.Unhealthy("The replica of this process has not caught up with its cluster yet.");
+        return Task.FromResult(ready.Status == HealthStatus.Unhealthy && context.Registration is { } registration
+            ? new HealthCheckResult(registration.FailureStatus, ready.Description) : ready);
     }
 }

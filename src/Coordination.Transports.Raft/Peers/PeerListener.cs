@@ -116,7 +116,9 @@ internal sealed class PeerListener : IDisposable
             Admit(socket, hello, PeerSecurity.CertificateOf(stream));
             peer = hello.Replica;
             dialler = $"replica {peer.ReplicaId} at {dialler}";
-            input = new PeerInput(new PeerReader(stream), message => Hand(socket, peer, message), Close, _scheduler);
+            var slow = new SlowMessages(_self, peer.ReplicaId, _links.Tick, _links.Time, _links.Logger);
+            input = new PeerInput(
+                new PeerReader(stream, slow), message => Hand(socket, peer, message), Close, _scheduler);
             watch = _links.Time.CreateOwnTimer(_ => input.Watch(), null, _links.Tick, _links.Tick);
         }
         catch (Exception error)

@@ -42,4 +42,11 @@ internal static partial class PeerLog
         "Replica {Self} listens on all addresses, because {Address} means {Resolved}, which this machine does not "
         + "have.")]
     public static partial void ListensEverywhere(ILogger logger, byte self, string address, IPAddress resolved);
+
+    [LoggerMessage(
+        EventIds.SlowMessage,
+        LogLevel.Warning,
+        "Replica {Self} needed {TimeMs} ms to receive one message of {Bytes} bytes from replica {Peer}. Heartbeats "
+        + "wait behind it, which can cause elections. If this repeats, raise Tick or use a faster network.")]
+    public static partial void SlowMessage(ILogger logger, byte self, long timeMs, int bytes, byte peer);
 }

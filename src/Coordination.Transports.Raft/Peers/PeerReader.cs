@@ -8,7 +8,8 @@ namespace Coordination.Transports.Raft.Peers;
 /// decoded. Only the reading thread may use this class.
 /// </summary>
 /// <param name="stream">The stream from the peer, after the handshake.</param>
-internal sealed class PeerReader(Stream stream)
+/// <param name="slow">Measures the messages that are longer than the buffer; null for nothing.</param>
+internal sealed class PeerReader(Stream stream, SlowMessages? slow = null)
 {
     // Large enough for a usual message and the beginning of the next one. Small enough for the processor's cache.
     private const int BufferBytes = 128 << 10;
@@ -56,7 +57,9 @@ internal sealed class PeerReader(Stream stream)
         byte[] message = GC.AllocateUninitializedArray<byte>(length);
         beginning.CopyTo(message);
         _start = _end = 0;
+        slow?.OnBegun();
         stream.ReceiveAll(message.AsSpan(beginning.Length));
+        slow?.OnEnded(length);
         return PeerFrame.Read(header, message);
     }
 

@@ -41,6 +41,7 @@ internal static class ConfigText
                 continue;
             if (!TryRead(server, out Member member))
                 return $"'{server}' is not a server in the form 'server.4=host:port'";
+            wanted.RemoveAll(earlier => earlier.Id == member.Id);
             wanted.Add(member);
         }
 
@@ -53,15 +54,11 @@ internal static class ConfigText
         }
 
         if (request.NewMembers is not null)
-        {
-            foreach (Member member in members.Members)
-            {
-                if (!wanted.Exists(other => other.Id == member.Id))
-                    leaving.Add(member.Id);
-            }
-        }
+            leaving.AddRange(members.Members.ToArray().Select(member => member.Id));
 
-        wanted.AddRange(leaving.Select(id => new Member(id, default, MemberRoles.Leaving, "")));
+        // ZooKeeper removes servers before it adds servers, so one in both lists stays.
+        byte[] gone = [.. leaving.Except(wanted.Select(member => member.Id))];
+        wanted.AddRange(gone.Select(id => new Member(id, default, MemberRoles.Leaving, "")));
         return wanted.Count > 0 ? null : "it names no server";
     }
 

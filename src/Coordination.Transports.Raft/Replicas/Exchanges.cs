@@ -17,7 +17,8 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <remarks>
 /// The entries that were committed at that time may have moved sessions to other replicas. So a proof counts only when
 /// this replica has disconnected these sessions. Applying the entries may take longer, but only up to a limit, because
-/// clients would read ever older data. Only the core's thread uses this class.
+/// clients would read ever older data. A replica that returns must first apply all that it has missed. Only the
+/// core's thread uses this class.
 /// </remarks>
 /// <param name="ensemble">The ensemble that serves the clients.</param>
 /// <param name="self">The number of this replica.</param>
@@ -52,9 +53,10 @@ internal sealed class Exchanges(
     private readonly List<Move> _moved = [];
     private readonly BriefWaits _waits = new(patience / 40); // Half a tick.
     private readonly SleepGuard _sleeps = new(ensemble.Held, (long)(patience.TotalSeconds * time.TimestampFrequency));
-    private int _ticks;
+    private int _ticks = TicksBetweenFollowers - 1; // So the links are connected before the replica serves.
     private long _seen;
     private long _leastApplied;
+    private long? _missed; // The commit index of the first proof since the replica has stopped serving.
     private long _nextYield;
     private long _servesUntil; // 0 before the first proof.
 
@@ -156,7 +158,7 @@ internal sealed class Exchanges(
     /// <summary>
     /// Notes that a snapshot replaces the log. It may have moved sessions, so no proof counts before it is applied.
     /// </summary>
-    public void OnInstalled(long index) => _seen = _leastApplied = index;
+    public void OnInstalled(long index) => (_seen, _leastApplied, _missed) = (index, index, null);
 
     /// <summary>Notes that an entry is committed. It may move a session to another replica.</summary>
     public void OnCommitted(in Entry entry, in EntryOrigin origin, ClusterOrigin cluster)
@@ -187,6 +189,7 @@ internal sealed class Exchanges(
     {
         if (ProvenAt(core) is > 0 and var proven)
         {
+            _missed = ensemble.IsSuspended ? _missed ?? commit : null;
             _awaited.Enqueue((proven, commit));
             _sleeps.OnProven(proven, core.Term);
         }
@@ -200,7 +203,7 @@ internal sealed class Exchanges(
     {
         LogPosition applied = Applied();
         _sleeps.Renew(applied.Term);
-        if (applied.Index < _leastApplied)
+        if (applied.Index < _leastApplied || applied.Index < _missed)
             return;
         while (_awaited.TryPeek(out (long ProvenAt, long Commit) next) && next.Commit <= _seen
             && (_moved.Count == 0 || next.Commit < _moved[0].Index) && TryServeUntil(next.ProvenAt + _patience))

@@ -75,6 +75,9 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
             static self => ((Founding)self!).Greet(), this, TimeSpan.Zero, Interval); // Not null: it is the state.
     }
 
+    /// <summary>Whether there is a cluster, which has not added this replica yet.</summary>
+    public bool IsApplicant => _members is not null && !_isOver;
+
     /// <summary>
     /// The checksum of the members in the options and of the tree that the cluster begins with. All founders must have
     /// the same.

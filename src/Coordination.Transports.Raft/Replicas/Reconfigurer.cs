@@ -7,11 +7,10 @@ namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
 /// Lets clients change the members by ZooKeeper's <c>reconfig</c>, and read them at <c>/zookeeper/config</c>. ZooKeeper
-/// makes all requested changes at once. This class makes them one after the other: first the members that join, then
-/// those that leave.
+/// makes all requested changes at once. This class makes them one after the other: see <see cref="ReconfigPlan"/>.
 /// </summary>
 internal sealed class Reconfigurer(
-    MemberChanges changes, Roster roster, CoordinationEnsemble ensemble, TimeProvider time)
+    Func<Member, CancellationToken, ValueTask> change, Roster roster, CoordinationEnsemble ensemble, TimeProvider time)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
@@ -42,15 +41,17 @@ internal sealed class Reconfigurer(
         Membership members = roster.Settled;
         if (request.CurrentConfigId != -1 && request.CurrentConfigId != members.Version)
             return (ErrorCode.BadVersion, null);
-        if ((ConfigText.Read(request, members, out List<Member> wanted) ?? FindFault(members, wanted)) is { } fault)
+        string? fault = ConfigText.Read(request, members, out List<Member> wanted)
+            ?? ReconfigPlan.FindFault(members, wanted);
+        if (fault is not null)
             return (ErrorCode.BadArguments, fault);
         if (wanted.Exists(member => member.Roles != MemberRoles.Leaving && !IsThere(members, member.Id)))
             return (ErrorCode.NewConfigNoQuorum, null);
         using var late = new CancellationTokenSource(patience, time);
         try
         {
-            foreach (Member member in wanted)
-                await changes.WantAsync(member, late.Token).ConfigureAwait(false);
+            foreach (Member[] step in ReconfigPlan.StepsOf(members, wanted, roster.Self.ReplicaId))
+                await Task.WhenAll(step.Select(member => change(member, late.Token).AsTask())).ConfigureAwait(false);
             while (!ensemble.Config.Span.SequenceEqual(ConfigText.Write(roster.Settled)))
                 await time.DelayAsync(Pause, late.Token).ConfigureAwait(false);
             return (ErrorCode.Ok, null);
@@ -66,25 +67,6 @@ internal sealed class Reconfigurer(
                 ? (ErrorCode.BadArguments, $"the change cannot be made ({error.Message.TrimEnd('.')})")
                 : (ErrorCode.ConnectionLoss, null);
         }
-    }
-
-    /// <summary>
-    /// Returns why the request cannot be done as a whole; null if it can. A refused request must not be done in part.
-    /// </summary>
-    private static string? FindFault(Membership members, List<Member> wanted)
-    {
-        HashSet<byte> voters = [.. members.Voters];
-        foreach (Member member in wanted)
-        {
-            if (member.Roles == MemberRoles.Joining)
-                voters.Add(member.Id);
-            else
-                voters.Remove(member.Id);
-            if (voters.Count is 0 or > MemberChange.MostVoters)
-                return $"{voters.Count} members would vote, and there must be from 1 to {MemberChange.MostVoters}";
-        }
-
-        return null;
     }
 
     // The process of a new member must run before the member can be added.

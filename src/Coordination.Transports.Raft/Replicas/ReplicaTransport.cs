@@ -6,6 +6,21 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <summary>Opens connections to a replica inside this process.</summary>
 internal sealed class ReplicaTransport(CoordinationEnsemble ensemble) : ITransport, IExplainedTransport
 {
+    private volatile bool _wasReady;
+
+    /// <summary>See <see cref="RaftReplica.IsReady"/>.</summary>
+    public Func<bool> IsReady { get; init; } = static () => true;
+
+    public bool IsStarting
+    {
+        get
+        {
+            if (!_wasReady && IsReady())
+                _wasReady = true;
+            return !_wasReady;
+        }
+    }
+
     public string? Obstacle => ensemble.Obstacle;
 
     public bool IsOver => ensemble.IsDisposed || HasFailed;

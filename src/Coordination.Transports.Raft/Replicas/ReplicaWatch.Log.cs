@@ -26,6 +26,13 @@ internal sealed partial class ReplicaWatch
         public static partial void Leaderless(ILogger logger, byte self, long seconds);
 
         [LoggerMessage(
+            EventIds.NotAmongMembers,
+            LogLevel.Warning,
+            "Replica {Self} has taken no write for {Seconds} s, knows no leader, and is no member by its own log. If "
+            + "it was removed before it had caught up, start it with an empty directory and add it again.")]
+        public static partial void NotAmongMembers(ILogger logger, byte self, long seconds);
+
+        [LoggerMessage(
             EventIds.CatchesUp,
             LogLevel.Warning,
             "Replica {Self} has taken no write for {Seconds} s. It must catch up with the log of replica {Leader}, "

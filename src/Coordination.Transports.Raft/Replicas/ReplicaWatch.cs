@@ -8,13 +8,13 @@ namespace Coordination.Transports.Raft.Replicas;
 /// Logs who leads, and why clients wait. It looks at the replica from a timer, because the part that hangs can report
 /// nothing. It counts looks instead of reading the clock, so a pause of the process is not taken for a slow disk.
 /// </summary>
-/// <param name="self">The number of this replica.</param>
+/// <param name="roster">The members.</param>
 /// <param name="core">The core. Only its numbers are read, while it works.</param>
 /// <param name="parts">The parts of the replica.</param>
 /// <param name="ensemble">The ensemble that serves the clients.</param>
 /// <param name="logger">The logger. It must not block: the applier and the ticks would wait for it.</param>
 internal sealed partial class ReplicaWatch(
-    byte self, RaftCore core, ReplicaParts parts, CoordinationEnsemble ensemble, ILogger logger)
+    Roster roster, RaftCore core, ReplicaParts parts, CoordinationEnsemble ensemble, ILogger logger)
 {
     // A replica that hears its leader and cannot reach it loses and finds it many times a second.
     private const int MostLosses = 3;
@@ -24,6 +24,7 @@ internal sealed partial class ReplicaWatch(
     private static readonly TimeSpan LongSuspension = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Repetition = TimeSpan.FromMinutes(1);
 
+    private readonly byte _self = roster.Self.ReplicaId;
     private TimeSpan _unsynced;
     private TimeSpan _suspended;
     private TimeSpan _snapshotStalled;
@@ -48,14 +49,14 @@ internal sealed partial class ReplicaWatch(
         {
             _losses = now - _foundAt < Steady.Ticks ? _losses + 1 : 1;
             if (_losses <= MostLosses)
-                Log.LeaderLost(logger, self, _told.Leader, _told.Term);
+                Log.LeaderLost(logger, _self, _told.Leader, _told.Term);
         }
         else
         {
             _losses = _found == (led.Term, led.Leader) ? _losses : 0;
             (_found, _foundAt) = ((led.Term, led.Leader), now);
             if (_losses <= MostLosses)
-                Log.Led(logger, self, led.Leader, led.Term);
+                Log.Led(logger, _self, led.Leader, led.Term);
         }
 
         _told = (led.Term, led.Leader);
@@ -68,22 +69,24 @@ internal sealed partial class ReplicaWatch(
         Interlocked.Add(ref _looked, interval.Ticks);
         long stable = core.Stable;
         if (IsDue(ref _unsynced, stable == _awaitedAfter, interval, SlowDisk))
-            Log.DiskHangs(logger, self, (long)_unsynced.TotalSeconds, stable + 1);
+            Log.DiskHangs(logger, _self, (long)_unsynced.TotalSeconds, stable + 1);
         _awaitedAfter = core.LastIndex > stable ? stable : -1;
 
         int progress = parts.Taker.Progress;
         if (IsDue(ref _snapshotStalled, parts.Taker.IsTaking && progress == _snapshotProgress, interval, Repetition))
-            Log.SnapshotHangs(logger, self, (long)_snapshotStalled.TotalSeconds);
+            Log.SnapshotHangs(logger, _self, (long)_snapshotStalled.TotalSeconds);
         _snapshotProgress = progress;
 
         if (!IsDue(ref _suspended, ensemble.IsSuspended, interval, LongSuspension))
             return;
-        if (core.Leader == self && core.Commit < stable && parts.Applier.Applied >= core.Commit)
-            Log.AwaitsMajority(logger, self, (long)_suspended.TotalSeconds);
+        if (core.Leader == _self && core.Commit < stable && parts.Applier.Applied >= core.Commit)
+            Log.AwaitsMajority(logger, _self, (long)_suspended.TotalSeconds);
         else if (core.Leader is > 0 and byte leader)
-            Log.Behind(logger, self, (long)_suspended.TotalSeconds, leader, parts.Applier.Applied);
+            Log.Behind(logger, _self, (long)_suspended.TotalSeconds, leader, parts.Applier.Applied);
+        else if (!roster.Has(roster.Self))
+            Log.NotAmongMembers(logger, _self, (long)_suspended.TotalSeconds);
         else
-            Log.Leaderless(logger, self, (long)_suspended.TotalSeconds);
+            Log.Leaderless(logger, _self, (long)_suspended.TotalSeconds);
     }
 
     /// <summary>Adds to the time that a state has lasted. True when the patience ends, and then every minute.</summary>

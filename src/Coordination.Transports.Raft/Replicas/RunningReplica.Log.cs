@@ -50,11 +50,5 @@ internal sealed partial class RunningReplica
             "The replica in {Directory} has not stopped within {Seconds} s, most likely because its disk hangs. All "
             + "answered writes are on the disk. The directory stays locked until it has stopped, or the process ends.")]
         public static partial void StoppedLate(ILogger logger, string directory, double seconds);
-
-        [LoggerMessage(
-            EventIds.ChangeWaits,
-            LogLevel.Warning,
-            "The change of member {Member} has taken {Seconds} s so far, and continues. {Reason}")]
-        public static partial void ChangeWaits(ILogger logger, byte member, double seconds, string reason);
     }
 }

@@ -1,4 +1,3 @@
-using Coordination.Diagnostics;
 using Coordination.Ensemble;
 using Coordination.Ensemble.Internal;
 using Coordination.Raft;
@@ -31,10 +30,10 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     private readonly SilentReplicas _silent;
     private readonly Lock _joining = new();
     private readonly Standing _standing;
+    private readonly MemberCalls _calls;
     private readonly int _ticksOfSilence;
     private ReplicaParts? _parts;
     private ZnodeTree? _tree; // The tree that the cluster begins with, until it is founded.
-    private MemberChanges? _changes;
     private Roster? _roster;
     private Founding? _founding;
     private PeerDiscovery? _discovery;
@@ -49,6 +48,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         _logger = SteadyLogger.Apart<RaftReplica>(options.LoggerFactory);
         _scheduler = WorkScheduler.For(options.TimeProvider);
         _notice = new FailureNotice(options, directory.Storage.Locate(""));
+        _calls = new MemberCalls(options, () => _founding is { IsApplicant: true }, _logger);
         Commands = new ReplicaLog(options.Replica, random.NextInt64(long.MaxValue / 2), options.TimeProvider, IsAlone);
 
         // The replica has no tree before the cluster is founded.
@@ -79,6 +79,11 @@ internal sealed partial class RunningReplica : IAsyncDisposable
 
     /// <summary>The members, as far as this replica knows them; null without a cluster.</summary>
     public Membership? Members => _roster?.Settled;
+
+    /// <inheritdoc cref="RaftReplica.IsReady" />
+    public bool IsReady => Ensemble is { IsDisposed: false, Mode: not (null or "read-only") }
+        && Members is { IsJoint: false } members && members.TryFind(_options.Replica, out Member self)
+        && self.Roles != MemberRoles.Joining;
 
     public ReplicaIdentity Identity => _directory.Identity;
 
@@ -128,27 +133,9 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         }
     }
 
-    /// <summary>
-    /// Adds, changes or removes a member. Returns when this is done: see <see cref="Membership.With"/>.
-    /// </summary>
-    public async ValueTask ChangeAsync(Member wanted, CancellationToken cancellationToken)
-    {
-        if (IsAlone)
-        {
-            throw new InvalidOperationException(
-                "This replica has no cluster. To let others join it, start it with Peers that name its own address.");
-        }
-
-        if (_options.FixedPeers)
-            throw new InvalidOperationException("This replica has FixedPeers, so it changes no member.");
-        if (_changes is not { } changes)
-            throw new InvalidOperationException("The cluster of this replica is not founded yet.");
-        using LongWait waiting = new LongWaits(_options.TimeProvider).Begin(() => Log.ChangeWaits(
-            _logger, wanted.Id, LongWaits.Patience.TotalSeconds, wanted.Roles == MemberRoles.Leaving
-                ? "Too few of the other members are connected to the leader and have caught up."
-                : "The member must run and be reachable, and most members must be connected to the leader."));
-        await changes.WantAsync(wanted, cancellationToken).ConfigureAwait(false);
-    }
+    /// <inheritdoc cref="MemberCalls.ChangeAsync" />
+    public ValueTask ChangeAsync(Member wanted, CancellationToken cancellationToken) =>
+        _calls.ChangeAsync(wanted, cancellationToken);
 
     /// <summary>
     /// Hands the leadership over before this replica ends, so that nobody waits for an election. It tries for at most
@@ -178,7 +165,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
 
     private async ValueTask StopAsync()
     {
-        _changes?.End(new ObjectDisposedException(nameof(RaftReplica)), isRemoved: false);
+        _calls.End(new ObjectDisposedException(nameof(RaftReplica)), isRemoved: false);
         _discovery?.Dispose();
         lock (_joining)
         {
@@ -294,12 +281,13 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         _roster.Recall([.. restored.EarlierMembers, restored.Header.Members], recovered.Entries);
         string address = _options.Peers.FirstOrDefault(peer => peer.Id == _options.Replica)?.Address ?? "";
         ILogger apart = SteadyLogger.AlwaysApart(_logger, _scheduler);
-        _changes = new MemberChanges(_roster, address, _ticksOfSilence, _scheduler, OnRemoved, apart);
+        var changes = new MemberChanges(_roster, address, _ticksOfSilence, _scheduler, OnRemoved, apart);
+        _calls.Begin(changes);
         if (_options.AllowReconfiguration && !IsAlone)
-            new Reconfigurer(_changes, _roster, Ensemble, time).Serve(_standing);
+            new Reconfigurer(ChangeAsync, _roster, Ensemble, time).Serve(_standing);
         parts.Core = new CoreActor(
-            core, parts, _exchanges, _roster, _changes, levels, _random.NextInt64(), time, _scheduler, Fail);
-        parts.Watch = new ReplicaWatch(_options.Replica, core, parts, Ensemble, apart);
+            core, parts, _exchanges, _roster, changes, levels, _random.NextInt64(), time, _scheduler, Fail);
+        parts.Watch = new ReplicaWatch(_roster, core, parts, Ensemble, apart);
         _standing.Changed = IsAlone ? null : parts.Watch.OnLed;
         _parts = parts;
 
@@ -393,7 +381,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         else if (failure is not StorageException { Fault: StorageFault.Foreign })
             _peers.Close();
         Ensemble.Fail(failure);
-        _changes?.End(failure, isRemoved); // Here, so that a removal ends when no client is served.
+        _calls.End(failure, isRemoved); // Here, so that a removal ends when no client is served.
         _standing.Release();
         _notice.Give(failure);
     }

@@ -1,6 +1,8 @@
 using Coordination.Raft;
 using Coordination.Raft.Messages;
+using Coordination.Tests.Ensemble;
 using Coordination.Transports.Raft.Peers;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.Transports.Raft.Peers;
 
@@ -32,6 +34,21 @@ public sealed class PeerReaderTests
         byte[] frame = Frame(new PeerMessage.Pong(1, 2, 3));
 
         Assert.Throws<EndOfStreamException>(() => new PeerReader(new Way(frame[..^1], int.MaxValue)).Read());
+    }
+
+    [Theory, InlineData(499, 0), InlineData(500, 1)]
+    public void Messages_that_each_need_an_election_time_out_give_one_warning(int takenMs, int warnings)
+    {
+        using var log = new RecordingLogger();
+        var time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(takenMs) };
+        byte[] frame = Frame(new PeerMessage.SnapshotPart(1, new LogPosition(1, 1), 0, 300_000, new byte[300_000]));
+        var reader = new PeerReader(
+            new Way([.. frame, .. frame], 1_000), new SlowMessages(1, 2, TimeSpan.FromMilliseconds(50), time, log));
+
+        reader.Read();
+        reader.Read();
+
+        Assert.Equal(warnings, log.Lines.Count);
     }
 
     // Short and long ones in turn, and one that is longer than any buffer.

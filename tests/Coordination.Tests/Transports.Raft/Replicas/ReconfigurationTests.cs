@@ -92,11 +92,61 @@ public sealed class ReconfigurationTests
         await world.StopAllAsync();
     });
 
-    private static async Task<MemberWorld> FoundAsync(Simulation simulation)
+    [Theory]
+    [InlineData(3, "server.3=host3:1:1:observer", "3", "1,2", 3)]
+    [InlineData(3, "server.3=host3:1:1,server.3=host3:1:1:observer", null, "1,2", 3)]
+    [InlineData(1, "server.1=host1:1:1:observer,server.2=host2:1:1", null, "2", 2)]
+    [InlineData(7, "server.8=host8:1:1", "7", "1,2,3,4,5,6,8", 7)]
+    public Task Only_the_result_of_a_request_counts(
+        byte founders, string joining, string? leaving, string voters, int memberCount) =>
+        Simulation.RunAsync(5, async simulation =>
+    {
+        MemberWorld world = await FoundAsync(simulation, founders);
+        await using CoordinationClient client = await ConnectSuperAsync(world);
+        world.Start((byte)(founders + 1), 1, (byte)(founders + 1));
+        await world.PassAsync(1_000);
+
+        await ReconfigAsync(client, joining, leaving);
+
+        Assert.Equal(voters, string.Join(',', world.VotersOf(1)));
+        Assert.Equal(memberCount, world.Replicas[1].Members?.Members.Length);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task Dead_members_leave_before_one_that_the_majority_needs() => Simulation.RunAsync(6, async simulation =>
+    {
+        MemberWorld world = await FoundAsync(simulation, 5);
+        await world.StopAsync(4);
+        await world.StopAsync(5);
+        await world.PassAsync(2_000);
+        await using CoordinationClient client = await ConnectSuperAsync(world);
+
+        await ReconfigAsync(client, leaving: "3,4,5");
+
+        Assert.Equal([1, 2], world.VotersOf(1));
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task The_member_that_was_asked_leaves_last() => Simulation.RunAsync(7, async simulation =>
+    {
+        MemberWorld world = await FoundAsync(simulation);
+        await using CoordinationClient client = await ConnectSuperAsync(world);
+
+        await Assert.ThrowsAnyAsync<CoordinationException>(() => ReconfigAsync(client, leaving: "1,2"));
+
+        await world.PassAsync(2_000);
+        Assert.Equal([3], world.VotersOf(3));
+        await world.StopAllAsync();
+    });
+
+    private static async Task<MemberWorld> FoundAsync(Simulation simulation, byte count = 3)
     {
         var world = new MemberWorld(simulation) { AllowsReconfiguration = true };
-        for (byte id = 1; id <= 3; id++)
-            world.Start(id, 1, 2, 3);
+        byte[] ids = [.. Enumerable.Sequence<byte>(1, count, 1)];
+        foreach (byte id in ids)
+            world.Start(id, ids);
         await world.PassAsync(5_000);
         return world;
     }

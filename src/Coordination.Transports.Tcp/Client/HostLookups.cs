@@ -68,7 +68,12 @@ internal sealed class HostLookups(
             _answers[host] = new Answer(addresses, Denial: null);
             return addresses;
         }
-        catch (Exception error) when (error is not SocketException { SocketErrorCode: SocketError.TryAgain })
+        catch (SocketException away) when (away.SocketErrorCode == SocketError.TryAgain)
+        {
+            _answers[host] = _answers.GetValueOrDefault(host) with { Denial = null };
+            throw;
+        }
+        catch (Exception error)
         {
             _answers[host] = new Answer(Addresses: null, ExceptionDispatchInfo.Capture(error));
             throw;

@@ -30,7 +30,7 @@ public sealed class HostLookupsTests
     }
 
     [Fact]
-    public void A_late_denial_is_the_reason_of_the_next_attempt()
+    public void A_late_denial_is_the_reason_of_the_next_attempts_until_DNS_is_away()
     {
         (_dns.Fault, _dns.IsSilent) = (SocketError.HostNotFound, true);
         _lookups.Prepare("far");
@@ -39,6 +39,10 @@ public sealed class HostLookupsTests
         SocketException next = Assert.Throws<SocketException>(() => _lookups.Find("far", TimeSpan.Zero, Cancelled));
 
         Assert.Equal(SocketError.HostNotFound, next.SocketErrorCode);
+        _dns.Fault = SocketError.TryAgain;
+        _dns.Waiting[^1].Execute();
+        next = Assert.Throws<SocketException>(() => _lookups.Find("far", TimeSpan.Zero, Cancelled));
+        Assert.Equal(SocketError.TryAgain, next.SocketErrorCode);
     }
 
     [Fact]

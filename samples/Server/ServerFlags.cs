@@ -119,7 +119,7 @@ internal sealed class ServerFlags
         if (_tlsPort is null && (_key is not null || _authorities is not null || _clientCertificates != default))
             logger.LogWarning("--tls-key, --tls-ca and --tls-client-auth have no effect without --tls-port.");
         else if (_authorities is { WasEmpty: true })
-            logger.LogWarning("--tls-ca has no valid certificate. Until it has one, client certificates are refused.");
+            logger.LogWarning("--tls-ca has no valid certificate, so client certificates are refused.");
     }
 
     private static bool IsOfFile(Exception error) => error is IOException or UnauthorizedAccessException;

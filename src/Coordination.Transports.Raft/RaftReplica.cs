@@ -53,7 +53,7 @@ public sealed class RaftReplica : IAsyncDisposable
 
     /// <summary>
     /// Whether this replica has caught up, takes writes, and votes unless it is an observer. In a rolling update, wait
-    /// for it before you stop the next member.
+    /// for it before you stop the next member. While the voters change, it is briefly false on all members.
     /// </summary>
     public bool IsReady => _running.IsReady;
 
@@ -226,13 +226,14 @@ public sealed class RaftReplica : IAsyncDisposable
     /// empty directory and <see cref="RaftReplicaOptions.Peers"/> that name the present members and itself. For an
     /// existing member, the call changes its address, or whether it votes. A running member then announces the address
     /// in its own options, if that is another one. An observer gets its data after the call: see <see cref="IsReady"/>.
+    /// A call on a founder waits until the cluster is founded.
     /// </summary>
     /// <param name="member">The member. Any replica of the cluster can add it.</param>
     /// <param name="cancellationToken">Stops the waiting. The member may still be added.</param>
     /// <exception cref="ArgumentException">The number is 0, or the address is not <c>host:port</c>.</exception>
     /// <exception cref="InvalidOperationException">
-    /// A member with another directory has the number, more than 7 members would vote, or this replica has no cluster
-    /// or has <see cref="RaftReplicaOptions.FixedPeers"/>.
+    /// A member with another directory has the number, more than 7 members would vote, or this replica is no member
+    /// of a cluster or has <see cref="RaftReplicaOptions.FixedPeers"/>.
     /// </exception>
     /// <exception cref="IOException">
     /// This replica failed during the call. The member may or may not be added.
@@ -258,7 +259,7 @@ public sealed class RaftReplica : IAsyncDisposable
     /// <param name="id">The number of the member. Any replica of the cluster can remove it.</param>
     /// <param name="cancellationToken">Stops the waiting. The member may still be removed.</param>
     /// <exception cref="InvalidOperationException">
-    /// No voting member would be left, or this replica has no cluster or has
+    /// No voting member would be left, or this replica is no member of a cluster or has
     /// <see cref="RaftReplicaOptions.FixedPeers"/>.
     /// </exception>
     /// <exception cref="IOException">

@@ -13,7 +13,7 @@ internal sealed class ClientReadyCheck(ICoordinationClient client) : IHealthChec
 
         // Other members may serve the client. But a rolling update stops one of them as soon as this host is ready.
         if (client is CoordinationClient { Outage.AwaitsReplica: true } && ready.Status != HealthStatus.Unhealthy)
-            ready = HealthCheckResult.Unhealthy("The replica of this process has not caught up with its cluster yet.");
+            ready = HealthCheckResult.Unhealthy("The replica of this process has not caught up. Its log says why.");
         return Task.FromResult(ready.Status == HealthStatus.Unhealthy && context.Registration is { } registration
             ? new HealthCheckResult(registration.FailureStatus, ready.Description) : ready);
     }

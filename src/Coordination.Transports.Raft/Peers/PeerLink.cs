@@ -30,6 +30,9 @@ internal sealed class PeerLink(
     private static readonly TimeSpan Idle = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan GraceOfDns = TimeSpan.FromMilliseconds(250); // Half a usual election time-out.
 
+    // If a connection outlasts a move by this time, only the address of a proxy has changed.
+    private static readonly TimeSpan FreshMove = TimeSpan.FromSeconds(10);
+
     private readonly IWorkScheduler _scheduler = scheduler;
     private readonly PeerOutage _outage = new(links.Time);
     private readonly HostLookups _lookups = new(scheduler, links.Time, Dns.GetHostAddresses, GraceOfDns);
@@ -48,7 +51,7 @@ internal sealed class PeerLink(
     private long _usedAt;
     private bool _hasDialledBeforeJoining;
     private bool _isDoubted;
-    private volatile bool _hasMoved;
+    private long _movedAt; // When Seen got another address; 0 once that was tried.
     private volatile string? _dialled; // The IP address and port of the running attempt to connect.
 
     /// <summary>How the other replica has dialled. That address is tried as well.</summary>
@@ -62,7 +65,8 @@ internal sealed class PeerLink(
     public bool IsConfigured { get; init; } = true;
 
     /// <summary>
-    /// Sets <see cref="Seen"/>. A changed address is tried next and at once, because the old one of a pod is silent.
+    /// Sets <see cref="Seen"/>. A changed address is tried next, because the old one of a pod is silent. That ends an
+    /// attempt to connect, but not an established connection.
     /// </summary>
     public void OnDialled(Sighting seen)
     {
@@ -70,7 +74,7 @@ internal sealed class PeerLink(
         _seen = seen;
         if (before is null || before.Address == seen.Address)
             return;
-        _hasMoved = true;
+        Volatile.Write(ref _movedAt, links.Time.GetTimestamp());
         if (_dialled is { } dialled && dialled != seen.Address)
             Abort();
     }
@@ -137,11 +141,12 @@ internal sealed class PeerLink(
 
     private bool TryDial()
     {
-        if (!_hasMoved && _refusedAt != 0 && links.Time.GetElapsedTime(_refusedAt) < Pause)
+        long movedAt = Interlocked.Exchange(ref _movedAt, 0);
+        bool hasMoved = movedAt != 0 && links.Time.GetElapsedTime(movedAt) < FreshMove;
+        if (!hasMoved && _refusedAt != 0 && links.Time.GetElapsedTime(_refusedAt) < Pause)
             return false;
         _outage.Try();
         using ActorThread.Absence absence = ActorThread.Leave(); // Connecting blocks, and waits for the application.
-        bool hasMoved = Interlocked.Exchange(ref _hasMoved, false);
         string[] known = KnownAddresses();
         int turn = hasMoved ? known.Length - 1 : _turn++ % known.Length;
         _address = known[turn];

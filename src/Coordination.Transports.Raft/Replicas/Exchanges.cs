@@ -214,12 +214,15 @@ internal sealed class Exchanges(
     /// After a long time without a proof, the leader may have ended this replica's sessions. So their clients must
     /// connect again, even if they were idle and no call has found the replica unproven.
     /// </summary>
-    /// <returns>False if the ensemble is too busy for that. The proof must then wait.</returns>
+    /// <returns>False if the ensemble is too busy for that, or lacks entries. The proof must then wait.</returns>
     private bool TryServeUntil(long timestamp)
     {
-        if (_servesUntil != 0 && Now - _servesUntil > _patience / 2 && !ensemble.IsSuspended
-            && !_waits.Try(ensemble.TrySuspend))
-            return false;
+        if (_servesUntil != 0 && Now - _servesUntil > _patience / 2 && !ensemble.IsSuspended)
+        {
+            _missed = _seen;
+            if (!_waits.Try(ensemble.TrySuspend) || Applied().Index < _missed)
+                return false;
+        }
 
         // A new member has not answered yet, so the proof of the new quorum may be older than the last one.
         _servesUntil = Math.Max(_servesUntil, timestamp);

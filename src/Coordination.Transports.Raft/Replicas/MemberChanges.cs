@@ -30,8 +30,8 @@ internal sealed partial class MemberChanges(
     private readonly Lock _gate = new();
     private readonly List<MemberChange> _wanted = [];
 
-    // The round of heartbeats at which the leader first saw a change. Its caller has begun that round or an earlier
-    // one, so a member that failed before the call has not answered it.
+    // The round of heartbeats at which the leader first saw a change. A call asks for a read index before, which
+    // begins a round. So a member that failed before the call has not answered it. AutoJoin begins no round.
     private readonly Dictionary<PeerMessage.Change, long> _rounds = [];
     private int _ticksOfRounds;
     private Exception? _end;

@@ -3,7 +3,7 @@ using Coordination.Raft.Members;
 namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
-/// Orders the changes of a <c>reconfig</c>. ZooKeeper makes them at once, so their order in the request means nothing.
+/// Orders the changes of a <c>reconfig</c>. ZooKeeper makes them at once, so clients name them in any order.
 /// </summary>
 internal static class ReconfigPlan
 {
@@ -17,7 +17,7 @@ internal static class ReconfigPlan
     }
 
     /// <summary>
-    /// Returns the steps for changes without a fault. New voters come first, as far as there is room. The changes of
+    /// Returns the steps for changes without a fault. New members come first, as far as there is room. The changes of
     /// one step are requested together, so that the leader can remove dead members before those that it needs.
     /// </summary>
     /// <param name="members">The present members.</param>
@@ -25,8 +25,9 @@ internal static class ReconfigPlan
     /// <param name="self">The member that carries out the steps. It can do nothing after its own removal.</param>
     public static List<Member[]> StepsOf(Membership members, List<Member> wanted, byte self)
     {
-        List<Member[]> steps = [];
-        List<Member> rest = [.. wanted.Where(member => !Votes(member)).OrderBy(member => member.Id == self)];
+        Member[] observers = [.. wanted.Where(one => one.Roles == MemberRoles.Learner && !members.IsVoter(one.Id))];
+        Member[] rest = [.. wanted.Except(observers).Where(one => !Votes(one)).OrderBy(one => one.Id == self)];
+        List<Member[]> steps = [.. observers.Chunk(1)];
         HashSet<byte> voters = [.. members.Voters];
         foreach (Member joining in wanted.Where(Votes))
         {

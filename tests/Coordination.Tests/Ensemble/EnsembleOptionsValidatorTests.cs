@@ -61,7 +61,7 @@ public class EnsembleOptionsValidatorTests
     }
 
     [Fact]
-    public void Limits_that_are_not_set_make_room_for_those_that_are()
+    public void The_limit_of_a_transaction_grows_with_that_of_data_and_lowers_no_other()
     {
         var large = new EnsembleLimits { DataBytes = 5_000_000 };
         var small = new EnsembleLimits { FrameBytes = 2_000 };

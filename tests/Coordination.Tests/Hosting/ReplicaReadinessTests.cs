@@ -34,6 +34,7 @@ public sealed class ReplicaReadinessTests : IDisposable
             await (await CoordinationClient.ConnectAsync(own.Transport, cancellationToken: Stop)).DisposeAsync();
         await own.DisposeAsync();
 
+        Assert.False(own.IsReady);
         Assert.True(await IsReadyAsync(host));
         await host.StopAsync(Stop);
     }

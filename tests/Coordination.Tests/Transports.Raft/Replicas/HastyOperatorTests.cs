@@ -22,11 +22,56 @@ public sealed class HastyOperatorTests
         world.AppliesOn = new Late(simulation.TimeProvider);
 
         RunningReplica returned = world.Start(away, 1, 2, 3);
-        int appliedWhileServing = 0;
-        world.Applying = id => appliedWhileServing += id == away && !returned.Ensemble.IsSuspended ? 1 : 0;
+        List<(byte Id, bool Serves)> applied = [];
+        world.Applying = id => applied.Add((id, !returned.Ensemble.IsSuspended));
         await world.PassAsync(5_000);
 
-        Assert.Equal(("follower", 0), (returned.Ensemble.Mode, appliedWhileServing));
+        Assert.True(returned.IsReady);
+        Assert.Contains((away, false), applied);
+        Assert.DoesNotContain((away, true), applied);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_rolling_update_that_waits_for_readiness_keeps_the_data_even_if_directories_are_lost() =>
+        Simulation.SweepAsync(TestScale.Cases(3, quick: 1), async simulation =>
+    {
+        var world = new MemberWorld(simulation) { AutoJoin = true };
+        await world.StartThreeAsync();
+        TimeSpan latency = simulation.Random.NextTime(TimeSpan.Zero, world.Tick);
+        world.Network.Latency = draw => draw.NextTime(TimeSpan.Zero, latency);
+        for (int step = 0; step < 8; step++)
+        {
+            byte id = (byte)simulation.Random.Next(1, 4);
+            await world.Replicas[id].HandOverAsync();
+            await world.StopAsync(id, isLost: simulation.Random.Chance(0.6));
+            RunningReplica next = world.Start(id, 1, 2, 3);
+            await using (CoordinationClient writer = await world.ConnectAsync("writer", (byte)((id % 3) + 1)))
+                await writer.CreateAsync($"/{step}");
+            for (int waitedMs = 0; !next.IsReady; waitedMs += 5)
+            {
+                Assert.True(waitedMs < 60_000, $"Replica {id} is not ready in step {step}.");
+                await world.PassAsync(5);
+            }
+        }
+
+        await using CoordinationClient reader = await world.ConnectAsync("reader", 1);
+        Assert.Equal(8 + 1, (await reader.GetChildrenAsync("/")).Names.Count);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_replica_that_serves_only_reads_is_not_ready() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { AllowsReadOnly = true };
+        await world.StartThreeAsync();
+        await using (CoordinationClient writer = await world.ConnectAsync("writer", 1))
+            await writer.CreateAsync("/a");
+
+        world.CutOff(1);
+        await world.PassAsync(5_000);
+
+        Assert.Equal(("read-only", false), (world.Replicas[1].Ensemble.Mode, world.Replicas[1].IsReady));
         await world.StopAllAsync();
     });
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Coordination.Raft.Members;
 using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Tests.Tree.Reference.Scripts;
@@ -110,6 +111,23 @@ public sealed class ReconfigurationTests
 
         Assert.Equal(voters, string.Join(',', world.VotersOf(1)));
         Assert.Equal(memberCount, world.Replicas[1].Members?.Members.Length);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task Nobody_leaves_if_a_new_observer_is_refused() => Simulation.RunAsync(8, async simulation =>
+    {
+        MemberWorld world = await FoundAsync(simulation);
+        await using CoordinationClient client = await ConnectSuperAsync(world);
+        world.Start(4, 1, 4);
+        await world.AddAsync(4, MemberRoles.Learner, over: 1);
+        await world.StopAsync(4, isLost: true);
+        world.Start(4, 1, 4);
+        await world.PassAsync(1_000);
+
+        await CheckRefusedAsync(ErrorCode.BadArguments, ReconfigAsync(client, "server.4=host4:1:1:observer", "3"));
+
+        Assert.Equal([1, 2, 3], world.VotersOf(1));
         await world.StopAllAsync();
     });
 

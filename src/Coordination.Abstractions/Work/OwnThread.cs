@@ -15,6 +15,9 @@ internal sealed class OwnThread
     /// <summary>The thread of the process. The first timer starts it.</summary>
     public static OwnThread Shared { get; } = new();
 
+    /// <summary>Starts the thread. A test lets it fail.</summary>
+    public Action<Thread> Start { get; init; } = static thread => thread.UnsafeStart();
+
     /// <summary>Whether the caller runs on this thread.</summary>
     public bool IsCurrent => Thread.CurrentThread == _thread;
 
@@ -64,16 +67,16 @@ internal sealed class OwnThread
 
     private void Add(OwnTimer timer)
     {
-        _timers.Add(timer);
         if (_thread is null)
         {
-            _thread = new Thread(Run) { IsBackground = true, Name = "Coordination" };
-            _thread.UnsafeStart();
+            var thread = new Thread(Run) { IsBackground = true, Name = "Coordination" };
+            Start(thread); // If the system allows no thread, this throws, and the next timer tries again.
+            _thread = thread;
         }
-        else if (_timers.First == timer)
-        {
+
+        _timers.Add(timer);
+        if (_timers.First == timer)
             Monitor.Pulse(_gate);
-        }
     }
 
     private void Run()

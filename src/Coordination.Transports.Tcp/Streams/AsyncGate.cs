@@ -38,7 +38,9 @@ internal sealed class AsyncGate(IWorkScheduler scheduler) : IValueTaskSource, IT
 
     void IValueTaskSource.GetResult(short token) => _core.GetResult(token);
 
-    ValueTaskSourceStatus IValueTaskSource.GetStatus(short token) => _core.GetStatus(token);
+    // A loop that found the gate open again would go on at once. It could keep a thread that serves other connections.
+    ValueTaskSourceStatus IValueTaskSource.GetStatus(short token) =>
+        Volatile.Read(ref _arrivals) == 2 ? _core.GetStatus(token) : ValueTaskSourceStatus.Pending;
 
     void IValueTaskSource.OnCompleted(
         Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags)

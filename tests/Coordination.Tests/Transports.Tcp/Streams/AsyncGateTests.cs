@@ -19,6 +19,7 @@ public sealed class AsyncGateTests
             ValueTask waiting = gate.WaitAsync();
             if (isOpenedFirst)
                 gate.Open();
+            Assert.False(waiting.IsCompleted);
             waiting.GetAwaiter().UnsafeOnCompleted(() => turns++);
             gate.Open();
             Assert.Equal(round - 1, turns);

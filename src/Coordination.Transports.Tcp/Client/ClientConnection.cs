@@ -90,7 +90,8 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
                 return;
             }
 
-            bool isAlone = _asked.ComeOneByOne;
+            // The close of a session must not wait for a full pool, because the socket is closed soon.
+            bool isAlone = _asked.ComeOneByOne || typeof(T) == typeof(CloseSessionRequest);
             Write(header, request);
             if (!isAlone)
             {

@@ -9,6 +9,9 @@ internal sealed class AnsweredTransport(ITransport inner) : ITransport
 {
     private CountdownEvent? _expected;
 
+    /// <summary>Set when the client has ended a connection.</summary>
+    public ManualResetEventSlim Ended { get; } = new();
+
     /// <summary>Set after as many answers from now on.</summary>
     public CountdownEvent Expect(int answers)
     {
@@ -37,5 +40,11 @@ internal sealed class AnsweredTransport(ITransport inner) : ITransport
         }
 
         public override void OnEvent(WatchEvent change) => Sink.OnEvent(change);
+
+        public override void Dispose()
+        {
+            base.Dispose();
+            counts.Ended.Set();
+        }
     }
 }

@@ -13,6 +13,7 @@ public sealed class FullPoolTransportTests
     private const int SmallBuffer = 8 * 1024;
     private const int Length = 1_000_000;
 
+    private static readonly TimeSpan LongSession = TimeSpan.FromHours(1); // No heartbeat sends what waits.
     private static readonly byte[] Root = [0, 0, 0, 1, (byte)'/'];
 
     // A check that holds, and the end of the results.
@@ -53,6 +54,42 @@ public sealed class FullPoolTransportTests
 
         Assert.InRange(server.Connections, 2, int.MaxValue); // More if a server that is late was left for another try.
         Assert.InRange(checks, 3, int.MaxValue);
+    }
+
+    [Fact]
+    public async Task A_session_is_closed_behind_unanswered_requests()
+    {
+        TestScale.SkipIfQuick();
+        if (OwnProcess.Told is { } told)
+        {
+            CloseAfterBurst(new AnsweredTransport(new TcpTransport(ConnectionString.Parse(told[0]))));
+            return;
+        }
+
+        await using TcpWorld world = TcpWorld.Start(configureEnsemble: o => o.MaxSessionTimeout = LongSession);
+
+        await OwnProcess.RunAsync([$"{world.Server.EndPoint}"], Stop);
+
+        Assert.Equal(0, world.Ensemble.Ensemble.SessionCount);
+    }
+
+    private static void CloseAfterBurst(AnsweredTransport transport)
+    {
+        var options = new CoordinationClientOptions
+        {
+            SessionTimeout = LongSession,
+            CloseTimeout = TimeSpan.FromMinutes(1),
+        };
+        CoordinationClient client = WaitingThread.Wait(() => CoordinationClient.ConnectAsync(transport, options));
+        using var full = new FullPool();
+        transport.Ended.Reset();
+        for (int i = 0; i < 100; i++)
+            _ = client.ExistsAsync("/").AsTask();
+
+        _ = client.DisposeAsync().AsTask();
+
+        transport.Ended.Wait(Stop);
+        Assert.True(full.IsFull);
     }
 
     private static void WriteMoreThanIsTaken()

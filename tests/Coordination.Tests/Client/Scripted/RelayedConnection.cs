@@ -36,7 +36,7 @@ internal abstract class RelayedConnection : ITransportConnection, IConnectionSin
 
     public void Pump() => Inner.Pump();
 
-    public void Dispose() => Inner.Dispose();
+    public virtual void Dispose() => Inner.Dispose();
 
     public virtual void OnConnected(in ConnectResponse answer) => Sink.OnConnected(answer);
 

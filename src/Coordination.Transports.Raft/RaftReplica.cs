@@ -226,7 +226,7 @@ public sealed class RaftReplica : IAsyncDisposable
     /// empty directory and <see cref="RaftReplicaOptions.Peers"/> that name the present members and itself. For an
     /// existing member, the call changes its address, or whether it votes. A running member then announces the address
     /// in its own options, if that is another one. An observer gets its data after the call: see <see cref="IsReady"/>.
-    /// A call on a founder waits until the cluster is founded.
+    /// A call on a founder waits until the cluster is founded. Every call waits while the leader has fixed peers.
     /// </summary>
     /// <param name="member">The member. Any replica of the cluster can add it.</param>
     /// <param name="cancellationToken">Stops the waiting. The member may still be added.</param>
@@ -254,7 +254,8 @@ public sealed class RaftReplica : IAsyncDisposable
     /// <summary>
     /// Removes a member, running or not, and returns when the cluster no longer needs its vote. The removed replica
     /// then serves no client, and its <see cref="Failed"/> is cancelled. If there is no such member, nothing happens.
-    /// The call waits while too few of the other members are connected to go on without this one.
+    /// The call waits while too few of the other members are connected to go on without this one, and while the leader
+    /// has fixed peers.
     /// </summary>
     /// <param name="id">The number of the member. Any replica of the cluster can remove it.</param>
     /// <param name="cancellationToken">Stops the waiting. The member may still be removed.</param>

@@ -71,8 +71,10 @@ internal static class Changes
         bool isAny = false;
         for (int i = 0; i < members.Length; i++)
         {
-            // A learner that is gone may have had the whole log. As a voter it could cost the quorum.
-            bool follows = leading.Find(members[i].Id) is { IsActive: true, State: ProgressState.Replicate };
+            // A learner that is gone may have had the whole log. As a voter it could cost the quorum. So it must have
+            // confirmed the entry that lets it join.
+            bool follows = leading.Find(members[i].Id) is { IsActive: true, State: ProgressState.Replicate } peer
+                && peer.Match >= state.Members.Index;
             if (!members[i].Roles.HasFlag(MemberRoles.Joining) || !follows
                 || !HasNearlyAll(state, leading, members[i].Id))
                 continue;

@@ -60,7 +60,8 @@ internal sealed partial class MemberCalls(RaftReplicaOptions options, Func<bool>
     private string ObstacleOf(Member wanted) => (_changes, wanted.Roles) switch
     {
         (null, _) => "The cluster of this replica is not founded yet.",
-        (_, MemberRoles.Leaving) => "Too few of the other members are connected to the leader and have caught up.",
-        _ => "The member must run and be reachable, and most members must be connected to the leader.",
+        (_, MemberRoles.Leaving) =>
+            "Too few of the other members are connected and have caught up, or the leader has FixedPeers.",
+        _ => "The member must run and be reachable, and most members must be connected to a leader without FixedPeers.",
     };
 }

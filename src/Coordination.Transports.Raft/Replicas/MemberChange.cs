@@ -14,6 +14,7 @@ internal sealed class MemberChange(Member wanted, Roster roster, IWorkScheduler 
     // A replica that has asked to join only before the call may have lost its directory since.
     private readonly long _calledAt = roster.Now;
     private bool _hadAddress;
+    private bool _wasDone; // Another call may undo the change before the next tick.
 
     public Member Wanted { get; private set; } = wanted;
 
@@ -66,11 +67,9 @@ internal sealed class MemberChange(Member wanted, Roster roster, IWorkScheduler 
         else if (Wanted.Incarnation == default)
             Wanted = Wanted with { Incarnation = present.Incarnation };
         See(settled);
-        if (settled.IsJoint)
-            return false;
-        if (IsDone(isThere, present))
+        if (_wasDone)
             return Done.TrySetResult(true);
-        if (settled.With(Wanted) is not { } next)
+        if (settled.IsJoint || settled.With(Wanted) is not { } next)
             return false;
         if (FindExcess(next) is { } excess)
             return Fail(excess);
@@ -87,6 +86,8 @@ internal sealed class MemberChange(Member wanted, Roster roster, IWorkScheduler 
         _hadAddress |= isThere && present.Address == Wanted.Address;
         if (_hadAddress && isThere)
             Wanted = Wanted with { Address = present.Address };
+        bool isIdentified = Wanted.Incarnation != default || !isThere;
+        _wasDone |= isIdentified && !settled.IsJoint && IsDone(isThere, present);
     }
 
     private bool IsDone(bool isThere, Member present)

@@ -23,9 +23,11 @@ namespace Coordination.Transports.Raft.Replicas;
 internal sealed partial class MemberChanges(
     Roster roster, string address, int patience, IWorkScheduler scheduler, Action onRemoved, ILogger logger)
 {
-    // The basis of a member's announcement of its address. It changes nothing else, and the member may have missed
-    // other changes while the leader could not reach it.
-    private const long AnyVersion = 0;
+    /// <summary>
+    /// The basis of a member's announcement of its address. It changes nothing else, and the member may have missed
+    /// other changes while the leader could not reach it.
+    /// </summary>
+    public const long AnyVersion = 0;
 
     private readonly Lock _gate = new();
     private readonly List<MemberChange> _wanted = [];

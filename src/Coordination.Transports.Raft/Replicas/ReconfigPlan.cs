@@ -10,7 +10,9 @@ internal static class ReconfigPlan
     /// <summary>Returns why the changes cannot all be made, as the end of a sentence; null if they can.</summary>
     public static string? FindFault(Membership members, List<Member> wanted)
     {
-        int voters = members.Voters.ToArray().Except(wanted.Select(member => member.Id)).Count() + wanted.Count(Votes);
+        Member[] untouched = [.. members.Members.ToArray().ExceptBy(wanted.Select(one => one.Id), one => one.Id)];
+        bool hasVoter = wanted.Exists(Votes) || untouched.Any(member => members.IsVoter(member.Id));
+        int voters = hasVoter ? untouched.Count(NeedsRoom) + wanted.Count(Votes) : 0;
         return voters is 0 or > MemberChange.MostVoters
             ? $"{voters} members would vote, and there must be from 1 to {MemberChange.MostVoters}"
             : null;
@@ -25,11 +27,16 @@ internal static class ReconfigPlan
     /// <param name="self">The member that carries out the steps. It can do nothing after its own removal.</param>
     public static List<Member[]> StepsOf(Membership members, List<Member> wanted, byte self)
     {
-        Member[] observers = [.. wanted.Where(one => one.Roles == MemberRoles.Learner && !members.IsVoter(one.Id))];
-        Member[] rest = [.. wanted.Except(observers).Where(one => !Votes(one)).OrderBy(one => one.Id == self)];
-        List<Member[]> steps = [.. observers.Chunk(1)];
-        HashSet<byte> voters = [.. members.Voters];
-        foreach (Member joining in wanted.Where(Votes))
+        // The members that stay are only checked. One by one, a long list would use up the time of the request.
+        Member[] same = [.. wanted.Where(one => IsPresent(members, one))];
+        Member[] changed = [.. wanted.Except(same)];
+        Member[] observers = [.. changed.Where(one => one.Roles == MemberRoles.Learner && !members.IsVoter(one.Id))];
+        Member[] rest = [.. changed.Except(observers).Where(one => !Votes(one))
+            .OrderBy(one => (one.Id == self, members.IsVoter(one.Id)))];
+        List<Member[]> steps = [.. same.Chunk(Membership.MostMembers), .. observers.Chunk(1)];
+        HashSet<byte> voters = [.. members.Members.ToArray().Where(NeedsRoom).Select(one => one.Id)];
+        voters.ExceptWith(observers.Select(one => one.Id));
+        foreach (Member joining in changed.Where(Votes))
         {
             if (voters.Add(joining.Id) && voters.Count > MemberChange.MostVoters)
             {
@@ -45,6 +52,13 @@ internal static class ReconfigPlan
         steps.AddRange(rest.GroupBy(member => member.Id == self, (_, step) => step.ToArray()));
         return steps;
     }
+
+    private static bool IsPresent(Membership members, Member wanted) =>
+        members.TryFind(wanted.Id, out Member present) && present.Address == wanted.Address
+        && present.Roles == (Votes(wanted) ? MemberRoles.Voter : wanted.Roles);
+
+    // As in MemberChange.FindExcess, a member counts while it still joins.
+    private static bool NeedsRoom(Member present) => (present.Roles & (MemberRoles.Voter | MemberRoles.Joining)) != 0;
 
     private static bool Votes(Member member) => member.Roles == MemberRoles.Joining;
 }

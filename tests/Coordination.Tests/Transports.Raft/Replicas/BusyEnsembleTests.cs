@@ -56,8 +56,26 @@ public sealed class BusyEnsembleTests
     }
 
     [Fact]
-    public void After_a_long_time_without_a_proof_all_clients_are_disconnected_before_the_next_one_counts() =>
+    public void After_a_long_time_without_a_proof_all_clients_are_disconnected_before_the_next_one_counts()
+    {
+        _applied = _core.Committed;
+
         CheckTickAfter(2 * Patience);
+    }
+
+    [Fact]
+    public void After_a_long_time_without_a_proof_the_next_one_waits_until_all_is_applied()
+    {
+        long before = State.ServesUntil;
+        _world.Time.Pass(2 * Patience, step: 2 * Patience);
+        Tick();
+        Assert.Equal(before, State.ServesUntil);
+
+        _applied = _core.Committed;
+        Tick();
+
+        Assert.InRange(State.ServesUntil, before + 1, long.MaxValue);
+    }
 
     private static RaftCore Lead()
     {

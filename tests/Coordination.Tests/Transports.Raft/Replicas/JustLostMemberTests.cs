@@ -1,3 +1,4 @@
+using Coordination.Raft.Members;
 using Coordination.Testing;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -28,6 +29,25 @@ public sealed class JustLostMemberTests
         if (!isSilent)
             world.Start(others[0], 1, 2, 3);
         await removal;
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task It_gets_no_vote() => Simulation.SweepAsync(TestScale.Cases(5, quick: 3), async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        world.Start(1, 1);
+        world.Start(2, 1, 2);
+        await world.AddAsync(2, MemberRoles.Learner, over: 1);
+        await world.PassAsync(simulation.Random.Next(1_000, 1_500));
+
+        world.CutOff(2);
+        Task adding = world.AddAsync(2, over: 1);
+        await world.PassAsync(5_000);
+
+        Assert.Equal("leader", world.Replicas[1].Ensemble.Mode);
+        world.Network.Heal();
+        await adding;
         await world.StopAllAsync();
     });
 

@@ -25,6 +25,32 @@ public sealed class ReconfigPlanTests
         }
     }
 
+    [Fact]
+    public void Members_that_stay_as_they_are_take_one_step_together()
+    {
+        var members = new Membership([.. Enumerable.Range(1, 20).Select(
+            id => MemberOf(id, id <= 5 ? MemberRoles.Voter : MemberRoles.Learner))]);
+        List<Member> wanted = [.. Enumerable.Range(1, 19).Select(
+            id => MemberOf(id, id <= 5 ? MemberRoles.Joining : MemberRoles.Learner))];
+        wanted.Add(MemberOf(20, MemberRoles.Leaving));
+
+        Assert.Equal([19, 1], ReconfigPlan.StepsOf(members, wanted, self: 1).Select(step => step.Length));
+    }
+
+    [Fact]
+    public void A_member_that_still_joins_needs_room_too()
+    {
+        var members = new Membership([.. Enumerable.Range(1, 7).Select(
+            id => MemberOf(id, id < 7 ? MemberRoles.Voter : MemberRoles.Joining))]);
+        Member eighth = MemberOf(8, MemberRoles.Joining);
+
+        List<Member[]> steps = ReconfigPlan.StepsOf(
+            members, [eighth, MemberOf(3, MemberRoles.Leaving), MemberOf(7, MemberRoles.Leaving)], self: 1);
+
+        Assert.Equal([7, 8, 7, 3], steps.SelectMany(step => step).Select(member => member.Id));
+        Assert.NotNull(ReconfigPlan.FindFault(members, [eighth]));
+    }
+
     private static int[] VotersAfter(int count, List<Member[]> steps)
     {
         SortedSet<int> voters = [.. Enumerable.Range(1, count)];

@@ -75,7 +75,7 @@ public sealed class ReconfigurationTests
     [Fact]
     public Task A_change_that_was_made_in_part_is_no_refusal() => Simulation.RunAsync(4, async simulation =>
     {
-        const string Joining = "server.4=host4:1:1,server.3=host3:1:1";
+        const string Joining = "server.4=host4:1:1,server.3=moved3:1:1";
         MemberWorld world = await FoundAsync(simulation);
         await using CoordinationClient client = await ConnectSuperAsync(world);
         await world.StopAsync(3, isLost: true);
@@ -115,7 +115,7 @@ public sealed class ReconfigurationTests
     });
 
     [Fact]
-    public Task Nobody_leaves_if_a_new_observer_is_refused() => Simulation.RunAsync(8, async simulation =>
+    public Task Nobody_leaves_if_an_observer_is_refused() => Simulation.RunAsync(8, async simulation =>
     {
         MemberWorld world = await FoundAsync(simulation);
         await using CoordinationClient client = await ConnectSuperAsync(world);
@@ -125,7 +125,7 @@ public sealed class ReconfigurationTests
         world.Start(4, 1, 4);
         await world.PassAsync(1_000);
 
-        await CheckRefusedAsync(ErrorCode.BadArguments, ReconfigAsync(client, "server.4=host4:1:1:observer", "3"));
+        await CheckRefusedAsync(ErrorCode.BadArguments, ReconfigAsync(client, "server.4=moved4:1:1:observer", "3"));
 
         Assert.Equal([1, 2, 3], world.VotersOf(1));
         await world.StopAllAsync();

@@ -13,16 +13,24 @@ namespace Coordination.Ensemble;
 /// <summary>What a replica uses of its ensemble, in addition to handing it commands.</summary>
 public sealed partial class CoordinationEnsemble
 {
+    private const string ReadOnlyMode = "read-only";
+
     /// <summary>What ZooKeeper calls the server's state; null while no client is served.</summary>
     internal string? Mode => Look(state => state switch
     {
         { Failure: not null } => null,
-        { ServesReaders: true } => "read-only",
+        { ServesReaders: true } => ReadOnlyMode,
         { IsSuspended: true } or { IsProven: false } => null,
         { IsOneOfSeveral: false } => "standalone",
         { Leads: true } => IsOnlyMember() ? "standalone" : "leader",
         _ => "follower",
     });
+
+    /// <summary>Whether clients are served, and not only those that read.</summary>
+    internal bool TakesWrites => !IsDisposed && Mode is not (null or ReadOnlyMode);
+
+    /// <summary>Whether only clients that accept old data are served.</summary>
+    internal bool IsReadOnly => Mode == ReadOnlyMode;
 
     /// <summary>Whether no client is served, or only those that read.</summary>
     internal bool IsSuspended => _state.IsSuspended;

@@ -15,7 +15,8 @@ public static class CoordinationHealthCheckExtensions
     /// <remarks>
     /// <para><c>coordination-live</c> has the tag <c>live</c>. It fails if the client has stopped for good.</para>
     /// <para><c>coordination-ready</c> has the tag <c>ready</c>. It succeeds while the client is connected and has a
-    /// valid session. A replica of this process must also have caught up once since its start.</para>
+    /// valid session. If this process has a replica, a check must also have found it caught up once since its start.
+    /// That needs a majority, also for a replica that serves reads without one.</para>
     /// </remarks>
     /// <example><code>
     /// builder.Services.AddHealthChecks().AddCoordination();
@@ -40,7 +41,7 @@ public static class CoordinationHealthCheckExtensions
     /// <param name="key">The key of the client. Default: null, the client without a key.</param>
     /// <remarks>
     /// It succeeds while the client is connected and has a valid session. It is degraded while the server has no
-    /// quorum.
+    /// quorum. It waits for a replica of this process as <see cref="AddCoordination"/> describes.
     /// </remarks>
     /// <example><code>
     /// builder.Services.AddHealthChecks().AddCoordinationCheck("zookeeper", HealthStatus.Degraded, ["infrastructure"]);

@@ -9,6 +9,9 @@ internal sealed record RaftConfig
     /// <summary>The default of <see cref="MostBytesKeptBehindSnapshot"/>.</summary>
     public const long DefaultBytesKeptBehindSnapshot = 64 << 20;
 
+    /// <summary>The default of <see cref="ElectionTicks"/>.</summary>
+    public const int DefaultElectionTicks = 10;
+
     /// <summary>The number of this replica, from 1.</summary>
     public required byte Id { get; init; }
 
@@ -25,7 +28,7 @@ internal sealed record RaftConfig
     /// The election time-out. A follower waits for a leader for this time, and for a random time of up to half of
     /// it. For a candidate that part is twice as long. A leader without a quorum steps down after it. Default: 10.
     /// </summary>
-    public int ElectionTicks { get; init; } = 10;
+    public int ElectionTicks { get; init; } = DefaultElectionTicks;
 
     /// <summary>The number of uncommitted entries at which proposals are refused. Default: 10,000.</summary>
     public int MostUncommittedEntries { get; init; } = 10_000;

@@ -184,7 +184,8 @@ public sealed class RaftReplicaOptions : EnsembleOptions
 
     /// <summary>
     /// The interval between the leader's heartbeats, from 5 ms to 10 s. After 10 to 15 intervals without one, the other
-    /// members elect a new leader. All members need the same value, and refuse each other otherwise. Default: 50 ms.
+    /// members elect a new leader. All members need the same value, and refuse each other otherwise. Stop all of them
+    /// before you change it. Default: 50 ms.
     /// </summary>
     public TimeSpan Tick { get; set; } = TimeSpan.FromMilliseconds(50);
 

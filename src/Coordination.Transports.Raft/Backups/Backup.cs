@@ -13,7 +13,7 @@ namespace Coordination.Transports.Raft.Backups;
 internal static class Backup
 {
     /// <summary>Captures the tree, unless it may be old. An old backup could replace a newer one unnoticed.</summary>
-    public static TreeImage CaptureIfServing(CoordinationEnsemble ensemble) => ensemble.Mode is null or "read-only"
+    public static TreeImage CaptureIfServing(CoordinationEnsemble ensemble) => !ensemble.TakesWrites
         ? throw new InvalidOperationException(
             "The replica has failed, has no majority, or is still catching up, so its data may be old. Try again, or "
             + "back up another member. If the majority is lost for good, stop this one and salvage its directory.")

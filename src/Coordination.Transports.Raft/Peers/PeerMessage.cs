@@ -63,10 +63,17 @@ internal abstract record PeerMessage
     /// </summary>
     /// <param name="Basis">
     /// The version of the members on which the request is based. If the leader has another version, it ignores the
-    /// request, which may be outdated. With 0 a member announces only its own address, for any version.
+    /// request, which may be outdated. But see <see cref="AnyVersion"/>.
     /// </param>
     /// <param name="Wanted">See <see cref="Membership.With"/>.</param>
-    public sealed record Change(long Basis, Member Wanted) : PeerMessage;
+    public sealed record Change(long Basis, Member Wanted) : PeerMessage
+    {
+        /// <summary>
+        /// The basis of a member's announcement of its address. It changes nothing else, and the member may have missed
+        /// other changes while the leader could not reach it.
+        /// </summary>
+        public const long AnyVersion = 0;
+    }
 
     /// <summary>
     /// The digest of a replica's state, for the leader's log: see <see cref="Replicas.StateDigests"/>.

@@ -10,8 +10,6 @@ namespace Coordination.Transports.Raft.Peers;
 /// </summary>
 internal sealed class SlowMessages(byte self, byte peer, TimeSpan tick, TimeProvider time, ILogger logger)
 {
-    private static readonly int ElectionTicks = new RaftConfig { Id = 1 }.ElectionTicks;
-
     private readonly RareLine _line = new(time, RareLine.Usual);
     private long _begunAt;
 
@@ -20,7 +18,7 @@ internal sealed class SlowMessages(byte self, byte peer, TimeSpan tick, TimeProv
     public void OnEnded(int bytes)
     {
         TimeSpan taken = time.GetElapsedTime(_begunAt);
-        if (taken >= ElectionTicks * tick && _line.IsDue(out _))
+        if (taken >= RaftConfig.DefaultElectionTicks * tick && _line.IsDue(out _))
             PeerLog.SlowMessage(logger, self, (long)taken.TotalMilliseconds, bytes, peer);
     }
 }

@@ -48,7 +48,6 @@ internal sealed class CoreActor(
     private readonly Dictionary<long, object?> _syncs = [];
     private readonly List<long> _failedSyncs = [];
     private readonly byte _self = roster.Self.ReplicaId;
-    private readonly int _patience = 2 * new RaftConfig { Id = 1 }.ElectionTicks;
     private long _begunTerm = core.Committed.Term;
     private int _attempt;
     private int _part;
@@ -139,7 +138,7 @@ internal sealed class CoreActor(
         changes.Tick(core, parts.Peers);
         parts.Applier.Post(ApplierMessage.Tick.Instance);
         parts.CheckTransfers();
-        if (_own.HasHandedOn && ++_ticksSinceCommit > _patience)
+        if (_own.HasHandedOn && ++_ticksSinceCommit > Standing.PatienceTicks)
             BeginAgain();
         foreach (long number in _failedSyncs)
             core.Step(new RaftInput.ReadIndex(number));

@@ -31,10 +31,13 @@ internal sealed class MemberChange(Member wanted, Roster roster, IWorkScheduler 
 
     private bool IsLeaving => Wanted.Roles == MemberRoles.Leaving;
 
+    /// <summary>Whether a member counts against <see cref="MostVoters"/>. It does while it still joins.</summary>
+    public static bool CountsAsVoter(Member member) => (member.Roles & (MemberRoles.Voter | MemberRoles.Joining)) != 0;
+
     /// <summary>Returns the limit that these members exceed, as a sentence; null for none.</summary>
     public static string? FindExcess(Member[] members)
     {
-        int voters = members.Count(member => member.Roles != MemberRoles.Learner);
+        int voters = members.Count(CountsAsVoter);
         return voters > MostVoters || members.Length > Membership.MostMembers
             ? $"A cluster has at most {MostVoters} members that vote, and {Membership.MostMembers} in all."
             : null;

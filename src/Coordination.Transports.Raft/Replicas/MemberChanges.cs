@@ -23,12 +23,6 @@ namespace Coordination.Transports.Raft.Replicas;
 internal sealed partial class MemberChanges(
     Roster roster, string address, int patience, IWorkScheduler scheduler, Action onRemoved, ILogger logger)
 {
-    /// <summary>
-    /// The basis of a member's announcement of its address. It changes nothing else, and the member may have missed
-    /// other changes while the leader could not reach it.
-    /// </summary>
-    public const long AnyVersion = 0;
-
     private readonly Lock _gate = new();
     private readonly List<MemberChange> _wanted = [];
 
@@ -138,7 +132,7 @@ internal sealed partial class MemberChanges(
     public void Take(RaftCore core, PeerMessage.Change change)
     {
         Member wanted = change.Wanted;
-        if (change.Basis == AnyVersion)
+        if (change.Basis == PeerMessage.Change.AnyVersion)
         {
             if (!core.Members.TryFind(wanted.Id, out Member moved) || moved.Incarnation != wanted.Incarnation)
                 return;
@@ -147,7 +141,7 @@ internal sealed partial class MemberChanges(
 
         bool isKnown = wanted.Roles is MemberRoles.Joining or MemberRoles.Learner or MemberRoles.Leaving;
         if (core.Role != RaftRole.Leader || core.Members != core.SettledMembers || !isKnown
-            || (change.Basis != AnyVersion && change.Basis != core.Members.Version))
+            || (change.Basis != PeerMessage.Change.AnyVersion && change.Basis != core.Members.Version))
             return;
         bool isNew = !core.Members.TryFind(wanted.Id, out _);
         if (wanted.Incarnation == default || (isNew && _calmTicks < patience))
@@ -166,7 +160,7 @@ internal sealed partial class MemberChanges(
     public void Admit(RaftCore core, PeerMessage.Change request)
     {
         Membership before = core.Members;
-        if (request.Basis == AnyVersion || request.Wanted.Roles == MemberRoles.Leaving)
+        if (request.Basis == PeerMessage.Change.AnyVersion || request.Wanted.Roles == MemberRoles.Leaving)
             return;
         if (!before.TryFind(request.Wanted.Id, out Member old))
         {
@@ -191,7 +185,7 @@ internal sealed partial class MemberChanges(
     // The leader may be unable to reach this replica before the change. Then any member may be the leader.
     private void Announce(RaftCore core, IPeers peers, Member self)
     {
-        var move = new PeerMessage.Change(AnyVersion, self);
+        var move = new PeerMessage.Change(PeerMessage.Change.AnyVersion, self);
         if (core.Leader != 0)
         {
             Ask(core, peers, move);

@@ -89,7 +89,7 @@ internal sealed class PeerInbox(
             case PeerMessage.Core core:
                 parts.Core.Post(new CoreMessage(new RaftInput.Receive(peer, core.Message)));
                 break;
-            case PeerMessage.Change { Basis: not MemberChanges.AnyVersion } when isFixed:
+            case PeerMessage.Change { Basis: not PeerMessage.Change.AnyVersion } when isFixed:
                 break; // This replica would refuse its own directory at its next start.
             case PeerMessage.Commands or PeerMessage.Ping or PeerMessage.Pong or PeerMessage.Change
                 or PeerMessage.Digest:

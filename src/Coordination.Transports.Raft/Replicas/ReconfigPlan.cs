@@ -12,7 +12,7 @@ internal static class ReconfigPlan
     {
         Member[] untouched = [.. members.Members.ToArray().ExceptBy(wanted.Select(one => one.Id), one => one.Id)];
         bool hasVoter = wanted.Exists(Votes) || untouched.Any(member => members.IsVoter(member.Id));
-        int voters = hasVoter ? untouched.Count(NeedsRoom) + wanted.Count(Votes) : 0;
+        int voters = hasVoter ? untouched.Count(MemberChange.CountsAsVoter) + wanted.Count(Votes) : 0;
         return voters is 0 or > MemberChange.MostVoters
             ? $"{voters} members would vote, and there must be from 1 to {MemberChange.MostVoters}"
             : null;
@@ -31,34 +31,39 @@ internal static class ReconfigPlan
         Member[] same = [.. wanted.Where(one => IsPresent(members, one))];
         Member[] changed = [.. wanted.Except(same)];
         Member[] observers = [.. changed.Where(one => one.Roles == MemberRoles.Learner && !members.IsVoter(one.Id))];
-        Member[] rest = [.. changed.Except(observers).Where(one => !Votes(one))
+        Member[] retiring = [.. changed.Except(observers).Where(one => !Votes(one))
             .OrderBy(one => (one.Id == self, members.IsVoter(one.Id)))];
-        List<Member[]> steps = [.. same.Chunk(Membership.MostMembers), .. observers.Chunk(1)];
-        HashSet<byte> voters = [.. members.Members.ToArray().Where(NeedsRoom).Select(one => one.Id)];
+        return
+        [
+            .. same.Chunk(Membership.MostMembers),
+            .. observers.Chunk(1),
+            .. AddVoters(members, changed.Where(Votes), observers, retiring).Chunk(1),
+            .. retiring.GroupBy(member => member.Id == self, (_, step) => step.ToArray()),
+        ];
+    }
+
+    /// <summary>Returns the new voters. If there is no room for one, a retiring member first loses its vote.</summary>
+    private static IEnumerable<Member> AddVoters(
+        Membership members, IEnumerable<Member> joining, Member[] observers, Member[] retiring)
+    {
+        HashSet<byte> voters = [.. members.Members.ToArray().Where(MemberChange.CountsAsVoter).Select(one => one.Id)];
         voters.ExceptWith(observers.Select(one => one.Id));
-        foreach (Member joining in changed.Where(Votes))
+        foreach (Member next in joining)
         {
-            if (voters.Add(joining.Id) && voters.Count > MemberChange.MostVoters)
+            if (voters.Add(next.Id) && voters.Count > MemberChange.MostVoters)
             {
-                byte retiring = rest.First(member => voters.Contains(member.Id)).Id;
-                members.TryFind(retiring, out Member present);
-                voters.Remove(retiring);
-                steps.Add([new Member(retiring, default, MemberRoles.Learner, present.Address)]);
+                members.TryFind(retiring.First(member => voters.Contains(member.Id)).Id, out Member present);
+                voters.Remove(present.Id);
+                yield return new Member(present.Id, default, MemberRoles.Learner, present.Address);
             }
 
-            steps.Add([joining]);
+            yield return next;
         }
-
-        steps.AddRange(rest.GroupBy(member => member.Id == self, (_, step) => step.ToArray()));
-        return steps;
     }
 
     private static bool IsPresent(Membership members, Member wanted) =>
         members.TryFind(wanted.Id, out Member present) && present.Address == wanted.Address
         && present.Roles == (Votes(wanted) ? MemberRoles.Voter : wanted.Roles);
-
-    // As in MemberChange.FindExcess, a member counts while it still joins.
-    private static bool NeedsRoom(Member present) => (present.Roles & (MemberRoles.Voter | MemberRoles.Joining)) != 0;
 
     private static bool Votes(Member member) => member.Roles == MemberRoles.Joining;
 }

@@ -20,7 +20,7 @@ internal static class ReplicaMetrics
 
     static ReplicaMetrics()
     {
-        Gauge("serving", static replica => IsServing(replica) ? 1 : 0, "1 if the replica takes writes, else 0.");
+        Gauge("serving", static replica => replica.TakesWrites ? 1 : 0, "1 if the replica takes writes, else 0.");
         Figure("term", "The Raft term. It rises with each election.");
         Figure("leader", "The number of the leader; 0 if the replica knows none.");
         Figure("commit", "The index of the last entry that the replica knows to be committed.");
@@ -38,9 +38,6 @@ internal static class ReplicaMetrics
         Replicas.Add(replica, [new("coordination.ensemble", replica.Name), new("coordination.raft.replica", id)]);
 
     public static void Remove(CoordinationEnsemble replica) => Replicas.Remove(replica);
-
-    private static bool IsServing(CoordinationEnsemble replica) =>
-        replica is { IsDisposed: false, Mode: not (null or "read-only") };
 
     // The names that ZooKeeper does not have begin with "raft_" in mntr.
     private static void Figure(string name, string description)

@@ -14,6 +14,10 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <summary>Creates, connects and ends the parts of a replica.</summary>
 internal sealed partial class RunningReplica : IAsyncDisposable
 {
+    // A replica may serve for one patience after its leader has confirmed it. The leader, perhaps an earlier one,
+    // may itself have been confirmed one patience before. The rest is a margin.
+    private const int TicksOfSilence = 2 * Standing.PatienceTicks + Standing.PatienceTicks / 2;
+
     // Together they are the 10 s within which a replica ends.
     private static readonly TimeSpan LongestHandOver = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan LongestStop = TimeSpan.FromSeconds(6);
@@ -31,7 +35,6 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     private readonly Lock _joining = new();
     private readonly Standing _standing;
     private readonly MemberCalls _calls;
-    private readonly int _ticksOfSilence;
     private ReplicaParts? _parts;
     private ZnodeTree? _tree; // The tree that the cluster begins with, until it is founded.
     private Roster? _roster;
@@ -54,20 +57,14 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         // The replica has no tree before the cluster is founded.
         options.BeginsSuspended = true;
         Ensemble = new CoordinationEnsemble(new ZnodeTree(), Commands, options);
-        int patience = 2 * new RaftConfig { Id = options.Replica }.ElectionTicks;
-        _exchanges = new Exchanges(
-            Ensemble, options.Replica, options.FeatureLevel, options.TimeProvider, patience * options.Tick)
+        _exchanges = new Exchanges(Ensemble, options.Replica, options.FeatureLevel, options.TimeProvider, Patience)
         {
             Applied = () => _parts?.Applier.AppliedPosition ?? default,
         };
-
-        // A replica may serve for one patience after its leader has confirmed it. The leader, perhaps an earlier one,
-        // may itself have been confirmed one patience before. The rest is a margin.
-        _ticksOfSilence = 2 * patience + patience / 2;
-        _silent = new SilentReplicas(options.TimeProvider, _ticksOfSilence * options.Tick, _logger);
+        _silent = new SilentReplicas(options.TimeProvider, TicksOfSilence * options.Tick, _logger);
         if (!IsAlone)
-            Ensemble.ExpectHeardElsewhere(_ticksOfSilence * options.Tick);
-        _standing = new Standing(Ensemble, _silent, IsAlone, options.EnforceQuota, patience);
+            Ensemble.ExpectHeardElsewhere(TicksOfSilence * options.Tick);
+        _standing = new Standing(Ensemble, _silent, IsAlone, options.EnforceQuota);
     }
 
     public CoordinationEnsemble Ensemble { get; }
@@ -81,7 +78,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     public Membership? Members => _roster?.Settled;
 
     /// <inheritdoc cref="RaftReplica.IsReady" />
-    public bool IsReady => Ensemble is { IsDisposed: false, Mode: not (null or "read-only") }
+    public bool IsReady => Ensemble.TakesWrites
         && Members is { IsJoint: false } members && members.TryFind(_options.Replica, out Member self)
         && self.Roles != MemberRoles.Joining;
 
@@ -90,6 +87,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     private ReplicaLog Commands { get; }
 
     private bool IsAlone => _options.Peers.Count == 0;
+
+    private TimeSpan Patience => Standing.PatienceTicks * _options.Tick;
 
     /// <summary>Starts a replica. Without a cluster, it serves clients when this returns.</summary>
     public static RunningReplica Start(RaftReplicaOptions options)
@@ -145,10 +144,9 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     {
         if (IsAlone || _isDisposed != 0 || _failure is not null || _parts is not { } parts)
             return;
-        TimeSpan patience = 2 * new RaftConfig { Id = _options.Replica }.ElectionTicks * _options.Tick;
         await TimeLimit.TryWaitAsync(
             _options.TimeProvider,
-            patience < LongestHandOver ? patience : LongestHandOver,
+            Patience < LongestHandOver ? Patience : LongestHandOver,
             ended => parts.Core.Post(new CoreMessage(null, HandedOver: ended))).ConfigureAwait(false);
     }
 
@@ -281,7 +279,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         _roster.Recall([.. restored.EarlierMembers, restored.Header.Members], recovered.Entries);
         string address = _options.Peers.FirstOrDefault(peer => peer.Id == _options.Replica)?.Address ?? "";
         ILogger apart = SteadyLogger.AlwaysApart(_logger, _scheduler);
-        var changes = new MemberChanges(_roster, address, _ticksOfSilence, _scheduler, OnRemoved, apart);
+        var changes = new MemberChanges(_roster, address, TicksOfSilence, _scheduler, OnRemoved, apart);
         _calls.Begin(changes);
         if (_options.AllowReconfiguration && !IsAlone)
             new Reconfigurer(ChangeAsync, _roster, Ensemble, time).Serve(_standing);

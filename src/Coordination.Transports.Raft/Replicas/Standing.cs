@@ -13,10 +13,11 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="silent">Ends the sessions of dead replicas while this replica leads.</param>
 /// <param name="isAlone">Whether there are no other replicas.</param>
 /// <param name="enforceQuota">The setting of this replica. It applies while this replica leads.</param>
-/// <param name="patience">Two election time-outs, in ticks.</param>
-internal sealed class Standing(
-    CoordinationEnsemble ensemble, SilentReplicas silent, bool isAlone, bool enforceQuota, int patience)
+internal sealed class Standing(CoordinationEnsemble ensemble, SilentReplicas silent, bool isAlone, bool enforceQuota)
 {
+    /// <summary>How long a replica waits for a leader: two election time-outs.</summary>
+    public const int PatienceTicks = 2 * RaftConfig.DefaultElectionTicks;
+
     private readonly ManualResetEventSlim _hasServed = new();
     private ApplierMessage.Led _led = new(RaftRole.Follower, 0, 0);
     private long _leadingTerm; // The term in which the core leads now; 0 for none.
@@ -81,7 +82,7 @@ internal sealed class Standing(
             silent.ExpireSessions(ensemble, StillLeads);
             Upkeep?.Invoke();
         }
-        else if ((++_ticksWithout > patience || !ensemble.IsProven) && !ensemble.IsSuspended)
+        else if ((++_ticksWithout > PatienceTicks || !ensemble.IsProven) && !ensemble.IsSuspended)
         {
             ensemble.Suspend();
         }

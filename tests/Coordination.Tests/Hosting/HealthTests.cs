@@ -1,4 +1,5 @@
 using Coordination.Hosting;
+using Coordination.Tests.Client.Scripted;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
@@ -34,6 +35,14 @@ public sealed class HealthTests
     public void A_client_is_ready_while_connected_with_a_valid_session(
         ConnectionState state, bool isSessionValid, HealthStatus expected) =>
         Assert.Equal(expected, ClientHealth.Ready(state, isSessionValid).Status);
+
+    [Fact]
+    public async Task A_check_that_is_called_without_its_registration_reports_a_failure()
+    {
+        var check = new ClientReadyCheck(new ScriptedClient().Client);
+
+        Assert.Equal(HealthStatus.Unhealthy, (await check.CheckHealthAsync(new HealthCheckContext(), Stop)).Status);
+    }
 
     [Fact]
     public async Task Checks_follow_their_client()

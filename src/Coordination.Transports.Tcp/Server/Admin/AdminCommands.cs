@@ -32,7 +32,7 @@ internal static class AdminCommands
         {
             ["ruok"] = static (_, _) => { },
             ["is_read_only"] = static (json, server) =>
-                json.WriteBoolean("read_only", server.Ensemble.Mode == "read-only"),
+                json.WriteBoolean("read_only", server.Ensemble.IsReadOnly),
             ["server_stats"] = ServerJson.WriteStats,
             ["stats"] = static (json, server) =>
             {

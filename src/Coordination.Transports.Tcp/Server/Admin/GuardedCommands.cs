@@ -80,7 +80,7 @@ internal sealed partial class GuardedCommands(CoordinationServer server)
                 "This server keeps no snapshot for others on its disk. Ask with streaming=true, and keep the answer");
         }
 
-        if (server.Ensemble.Mode is "read-only")
+        if (server.Ensemble.IsReadOnly)
             return Refuse(Snapshot, HttpStatusCode.ServiceUnavailable, "This server is read-only; its data may be old");
 
         if (!_rate.TryBegin())

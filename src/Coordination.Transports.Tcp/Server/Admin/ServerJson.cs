@@ -12,7 +12,7 @@ internal static class ServerJson
         ServerCounters counters = server.Counters;
         (long min, double mean, long max) = counters.Latency;
         json.WriteString("version", ServerReports.Version);
-        json.WriteBoolean("read_only", server.Ensemble.Mode == "read-only");
+        json.WriteBoolean("read_only", server.Ensemble.IsReadOnly);
         json.WriteStartObject("server_stats");
         json.WriteNumber("packets_sent", counters.Sent);
         json.WriteNumber("packets_received", counters.Received);

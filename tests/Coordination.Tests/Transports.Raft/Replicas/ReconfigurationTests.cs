@@ -159,6 +159,24 @@ public sealed class ReconfigurationTests
         await world.StopAllAsync();
     });
 
+    [Fact]
+    public Task A_change_that_takes_long_logs_why() => Simulation.RunAsync(8, async simulation =>
+    {
+        var world = new MemberWorld(simulation)
+        {
+            AllowsReconfiguration = true,
+            SessionTimeout = TimeSpan.FromSeconds(40),
+        };
+        await world.StartThreeAsync();
+        await world.StopAsync(3);
+        await using CoordinationClient client = await ConnectSuperAsync(world);
+
+        await Assert.ThrowsAsync<OutcomeUnknownException>(() => ReconfigAsync(client, leaving: "2"));
+
+        Assert.Contains("Too few of the other", Assert.Single(world.LogOf(1).Lines, line => line.Id == 5027).Text);
+        await world.StopAllAsync();
+    });
+
     private static async Task<MemberWorld> FoundAsync(Simulation simulation, byte count = 3)
     {
         var world = new MemberWorld(simulation) { AllowsReconfiguration = true };

@@ -18,6 +18,9 @@ public readonly record struct SetWatchesRequest(
     IReadOnlyList<ZPath> PersistentWatches,
     IReadOnlyList<ZPath> PersistentRecursiveWatches) : IRequest<SetWatchesResponse>
 {
+    /// <summary>The <see cref="RelativeZxid"/> of a request that adds new watches. They have missed nothing.</summary>
+    internal static Zxid NothingMissed => new(long.MaxValue);
+
     /// <inheritdoc />
     public OpCode OpCode => OpCode.SetWatches2;
 }

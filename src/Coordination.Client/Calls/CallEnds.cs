@@ -57,12 +57,14 @@ internal static class CallEnds
             code, isWrite && !failure.IsRefusal && (failure.WasSent || wasSentBefore), path, failure.Reason);
 
     /// <summary>
-    /// The error of a change of members that was sent again and refused; null for any other answer. No server remembers
-    /// the answer to such a change, so the first attempt may have happened, and be the reason for the refusal.
+    /// The error of a write that was sent again and refused, although its first attempt may have happened; null for any
+    /// other answer. No server remembers the answer to a change of members. A server that requires an identity shows no
+    /// remembered answer without one.
     /// </summary>
-    public static Exception? OfRepeatedChange(OpCode opCode, ErrorCode code, ZPath? path) =>
-        opCode == OpCode.Reconfig
-        && code is ErrorCode.BadVersion or ErrorCode.BadArguments or ErrorCode.NewConfigNoQuorum
+    public static Exception? OfRepeatedWrite(OpCode opCode, ErrorCode code, ZPath? path) =>
+        code == ErrorCode.SessionClosedRequireSaslAuth
+        || (opCode == OpCode.Reconfig && code is ErrorCode.BadVersion or ErrorCode.BadArguments
+            or ErrorCode.NewConfigNoQuorum or ErrorCode.ReconfigDisabled or ErrorCode.NoAuth)
             ? OutcomeUnknownException.Because(
                 ErrorCode.ConnectionLoss, path, $"its first answer was lost, and it was then refused with {code}")
             : null;

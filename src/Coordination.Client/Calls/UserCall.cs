@@ -149,7 +149,7 @@ internal sealed class UserCall<T, R, TOut> : Call, IValueTaskSource<TOut>, IThre
 
     private Exception? Project(out TOut result)
     {
-        if (WasSentBefore && CallEnds.OfRepeatedChange(OpCode, _answer.Code, _path) is { } unknown)
+        if (WasSentBefore && !IsRead && CallEnds.OfRepeatedWrite(OpCode, _answer.Code, _path) is { } unknown)
         {
             result = default!; // Not used, because there is an error.
             return unknown;

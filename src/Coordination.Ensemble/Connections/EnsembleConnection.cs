@@ -162,6 +162,10 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         ? null // Whether there are too many identities is known only when one is added.
         : RefusalReason.Find(State.Options.Limits, Caller, request);
 
+    /// <summary>Whether a request is above a limit of the ensemble, which then never executes it.</summary>
+    public bool IsOverLimit(IRequest request) =>
+        request is not AuthRequest && PassedLimit.Find(State.Options.Limits, Caller, request) is not null;
+
     public void Send<T>(in RequestHeader header, in T request)
         where T : struct, IRequest
     {

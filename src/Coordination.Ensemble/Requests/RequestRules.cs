@@ -44,6 +44,14 @@ internal sealed class RequestRules(EnsembleLimits limits)
         AllowsAll(request.DataWatches) && AllowsAll(request.ExistWatches) && AllowsAll(request.ChildWatches)
         && AllowsAll(request.PersistentWatches) && AllowsAll(request.PersistentRecursiveWatches);
 
+    public SetWatchesRequest AllowedPartOf(in SetWatchesRequest request) => new(
+        request.RelativeZxid,
+        [.. request.DataWatches?.Where(Allows) ?? []],
+        [.. request.ExistWatches?.Where(Allows) ?? []],
+        [.. request.ChildWatches?.Where(Allows) ?? []],
+        [.. request.PersistentWatches?.Where(Allows) ?? []],
+        [.. request.PersistentRecursiveWatches?.Where(Allows) ?? []]);
+
     /// <summary>
     /// Whether a connection may have these identities. Together they must fit into an ACL, as the scheme <c>auth</c>
     /// stands for all of them.

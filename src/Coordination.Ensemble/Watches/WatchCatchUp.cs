@@ -41,12 +41,16 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
     public bool IsAwaited => _connection.Phase == ConnectionPhase.Open;
 
     /// <summary>
-    /// Arms all watches, or none if there would be too many. The body says whether everything was replayed.
+    /// Arms the watches, or none if there would be too many. The body says whether everything was replayed.
     /// </summary>
     public static ErrorCode TryRun(EnsembleConnection connection, in SetWatchesRequest request, out Response? body)
     {
         ErrorCode code = Check(connection.State, request);
         body = code == ErrorCode.Ok ? new WatchCatchUp(connection, request, xid: 0).Finish() : null;
+
+        // A third-party client ignores the error, so it must not lose the other watches with a refused path.
+        if (code == ErrorCode.BadArguments && !connection.RemembersAnswers)
+            TryRun(connection, connection.State.Rules.AllowedPartOf(request), out _);
         return code;
     }
 
@@ -108,6 +112,8 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
         ServingState state = connection.State;
         if (connection.RemembersAnswers || WatchPlaces.MayArmAgain(state, WatchPlaces.CountOf(request)))
             return false;
+        if (request.RelativeZxid == SetWatchesRequest.NothingMissed)
+            return false; // Our client adds a watch in this way after a plain handshake, and reads the error.
         EnsembleLimits limits = state.Options.Limits;
         if (state.Watches.Count + WatchPlaces.CountOf(request) > limits.Watches)
             state.Refusals.AddWatcher("watches", limits.Watches);

@@ -17,16 +17,18 @@ internal struct RefusedRequest : IRequestReceiver
     /// <param name="limits">The limits for requests. Only the limit of the frame applies here.</param>
     public static IRequest? Read(ReadOnlySpan<byte> frame, WireDialect dialect, ProtocolLimits limits)
     {
-        var wide = new ProtocolLimits
-        {
-            MaxFrameBytes = limits.MaxFrameBytes,
-            MaxPathBytes = limits.MaxFrameBytes,
-            MaxOperations = int.MaxValue,
-        };
         var refused = new RefusedRequest();
-        RequestDecoder.Decode(frame, dialect, wide, ref refused);
+        RequestDecoder.Decode(frame, dialect, Widen(limits), ref refused);
         return refused._request;
     }
+
+    /// <summary>Returns limits that bound only the frame.</summary>
+    public static ProtocolLimits Widen(ProtocolLimits limits) => new()
+    {
+        MaxFrameBytes = limits.MaxFrameBytes,
+        MaxPathBytes = limits.MaxFrameBytes,
+        MaxOperations = int.MaxValue,
+    };
 
     /// <summary>
     /// Whether a receiver gets a request in spite of this error. Only this type does, and only for an invalid number,

@@ -13,6 +13,19 @@ internal readonly struct RequestIntake(
     EnsembleConnection ensemble, ServerConnectionRequests requests, SaslExchange? sasl, long receivedAt, int bytes)
     : IRequestReceiver
 {
+    /// <summary>Decodes a request and passes it on. If the result has a fault, the caller must refuse it.</summary>
+    public DecodedRequest Take(ReadOnlySpan<byte> frame, ProtocolLimits limits)
+    {
+        RequestIntake intake = this;
+        DecodedRequest decoded = RequestDecoder.Decode(frame, requests.Dialect, limits, ref intake);
+
+        // The ensemble applies its own limits. It first looks whether a server with higher ones has done the write.
+        return decoded.Fault == DecodeFault.OverLimit && requests.Dialect == WireDialect.Coordination
+            && RefusedRequest.Read(frame, requests.Dialect, limits) is { } whole && ensemble.IsOverLimit(whole)
+            ? RequestDecoder.Decode(frame, requests.Dialect, RefusedRequest.Widen(limits), ref intake)
+            : decoded;
+    }
+
     public void OnRequest<T, R>(in RequestHeader header, OpCode wireOp, in T request)
         where T : struct, IRequest<R>
         where R : Response

@@ -350,7 +350,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
     private void TakeRequest(EnsembleConnection ensemble, ReadOnlySpan<byte> frame, long now)
     {
         var intake = new RequestIntake(ensemble, _requests, _sasl, now, frame.Length);
-        DecodedRequest decoded = RequestDecoder.Decode(frame, _requests.Dialect, _server.Limits, ref intake);
+        DecodedRequest decoded = intake.Take(frame, _server.Limits);
         if (decoded.Fault == DecodeFault.None)
             return;
 

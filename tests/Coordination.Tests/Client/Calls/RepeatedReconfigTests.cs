@@ -9,6 +9,7 @@ public sealed class RepeatedReconfigTests
     private static readonly ReconfigRequest Change = new(null, "1", null, 7);
 
     [Theory, InlineData(ErrorCode.BadVersion), InlineData(ErrorCode.BadArguments)]
+    [InlineData(ErrorCode.ReconfigDisabled), InlineData(ErrorCode.NoAuth)]
     public void A_refusal_after_a_lost_answer_does_not_say_that_nothing_happened(ErrorCode code)
     {
         ScriptedClient scripted = ScriptedClient.Connected();

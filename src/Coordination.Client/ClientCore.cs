@@ -331,6 +331,7 @@ internal sealed class ClientCore
             {
                 if (!_current.Uses(sink) || _pipe.Answer(one.Xid, one.Answer, _hub.EventCount) is not { } call)
                     continue; // The connection was left, or the answer came twice.
+                _current.OneMode?.OnAnswered();
                 _hub.OnAnswered(call.SyncedPath);
                 if (call is { IsOwn: true, Trace: { } trace }) // The calls of users tell their traces themselves.
                 {

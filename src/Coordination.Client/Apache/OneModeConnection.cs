@@ -5,9 +5,8 @@ namespace Coordination.Apache;
 
 /// <summary>
 /// A connection to a server that may keep only one mode for each watched path. In Apache ZooKeeper before 3.9 the last
-/// request that watches a path replaces the watch there (ZOOKEEPER-4466). So this never asks for a narrower watch than
-/// the present one, and derives the events of the narrower watch from those of the wider one. Used inside the client's
-/// gate only.
+/// request that watches a path replaces the watch there (ZOOKEEPER-4466). So this never replaces a watch by a narrower
+/// one, and derives the events of the narrower watch from those of the wider one. Used inside the client's gate only.
 /// </summary>
 internal sealed class OneModeConnection(ITransportConnection inner) : ITransportConnection
 {
@@ -27,20 +26,26 @@ internal sealed class OneModeConnection(ITransportConnection inner) : ITransport
     {
         switch (request)
         {
+            // Only SetWatches can ask for both modes at once.
+            case AddWatchRequest { Mode: AddWatchMode.Persistent } add when IsRecursive(add.Path):
+                inner.Send(
+                    header, new SetWatchesRequest(SetWatchesRequest.NothingMissed, [], [], [], [add.Path], [add.Path]));
+                break;
             case AddWatchRequest add:
-                inner.Send(header, add with { Mode = Widen(add.Path, add.Mode) });
+                _modes[add.Path] = add.Mode;
+                inner.Send(header, add);
                 break;
             case SetWatchesRequest set:
                 inner.Send(header, Widen(set));
                 break;
             // The events of a persistent watch fire the one-shot watches on its path too.
-            case GetDataRequest { Watch: true } get when _modes.ContainsKey(get.Path):
+            case GetDataRequest { Watch: true } get when Watches(get.Path):
                 inner.Send(header, get with { Watch = false });
                 break;
-            case ExistsRequest { Watch: true } exists when _modes.ContainsKey(exists.Path):
+            case ExistsRequest { Watch: true } exists when Watches(exists.Path):
                 inner.Send(header, exists with { Watch = false });
                 break;
-            case GetChildrenRequest { Watch: true } children when _modes.ContainsKey(children.Path):
+            case GetChildrenRequest { Watch: true } children when CoversChildren(children.Path):
                 inner.Send(header, children with { Watch = false });
                 break;
             default:
@@ -54,6 +59,12 @@ internal sealed class OneModeConnection(ITransportConnection inner) : ITransport
     public bool TryProveAlive() => inner.TryProveAlive();
 
     public void Dispose() => inner.Dispose();
+
+    /// <summary>Whether the server has a persistent watch at a path.</summary>
+    public bool Watches(ZPath path) => _modes.ContainsKey(path);
+
+    /// <summary>An answer has come, so the next event belongs to another change.</summary>
+    public void OnAnswered() => _justTold = null;
 
     /// <summary>The server has refused a persistent watch.</summary>
     /// <param name="path">The path that was to be watched.</param>
@@ -74,8 +85,8 @@ internal sealed class OneModeConnection(ITransportConnection inner) : ITransport
 
     /// <summary>
     /// The events that an event of the server stands for. A recursive watch reports which child was created or deleted,
-    /// but not that the children of its parent changed. A server that keeps several modes sends that event itself, as
-    /// the next one, which is then dropped.
+    /// but not that the children of its parent changed. If the server has another watch there, it sends that event
+    /// itself, as the next one, which is then dropped.
     /// </summary>
     public IReadOnlyList<WatchEvent> Complete(WatchEvent change)
     {
@@ -87,40 +98,32 @@ internal sealed class OneModeConnection(ITransportConnection inner) : ITransport
             return [change];
 
         ZPath parent = change.Path.Parent;
-        if (_modes.GetValueOrDefault(parent) != AddWatchMode.PersistentRecursive)
+        if (!IsRecursive(parent))
             return [change];
         _justTold = parent;
         return [change, change with { Type = WatchEventType.NodeChildrenChanged, Path = parent }];
     }
 
-    private AddWatchMode Widen(ZPath path, AddWatchMode mode)
-    {
-        if (_modes.GetValueOrDefault(path) == AddWatchMode.PersistentRecursive)
-            return AddWatchMode.PersistentRecursive;
-        return _modes[path] = mode;
-    }
+    private bool IsRecursive(ZPath path) => _modes.GetValueOrDefault(path) == AddWatchMode.PersistentRecursive;
 
-    // Within one request the server arms persistent watches last. So a persistent watch is asked for again if the
-    // request has a one-shot watch on its path.
+    // A recursive watch gets no event of a child that the client cannot read (CVE-2024-23944). A one-shot watch of
+    // children does not disturb it: the server has two tables, and the recursive watch needs only the one for data.
+    private bool CoversChildren(ZPath path) => Watches(path) && !IsRecursive(path);
+
+    // Within one request the server arms one-shot watches, then plain ones, then recursive ones. So the widest watch
+    // of each path is asked for again.
     private SetWatchesRequest Widen(in SetWatchesRequest set)
     {
         foreach (ZPath path in set.PersistentWatches)
-            Widen(path, AddWatchMode.Persistent);
+            _modes.TryAdd(path, AddWatchMode.Persistent);
         foreach (ZPath path in set.PersistentRecursiveWatches)
-            Widen(path, AddWatchMode.PersistentRecursive);
+            _modes[path] = AddWatchMode.PersistentRecursive;
 
-        ILookup<AddWatchMode, ZPath> staying = set.PersistentWatches
-            .Concat(set.PersistentRecursiveWatches)
-            .Concat(set.DataWatches)
-            .Concat(set.ExistWatches)
-            .Concat(set.ChildWatches)
-            .Distinct()
-            .Where(_modes.ContainsKey)
-            .ToLookup(path => _modes[path]);
+        ZPath[] ofData = [.. set.DataWatches, .. set.ExistWatches, .. set.PersistentWatches];
         return set with
         {
-            PersistentWatches = [.. staying[AddWatchMode.Persistent]],
-            PersistentRecursiveWatches = [.. staying[AddWatchMode.PersistentRecursive]],
+            PersistentWatches = [.. set.PersistentWatches.Union(ofData.Concat(set.ChildWatches).Where(CoversChildren))],
+            PersistentRecursiveWatches = [.. set.PersistentRecursiveWatches.Union(ofData.Where(IsRecursive))],
         };
     }
 

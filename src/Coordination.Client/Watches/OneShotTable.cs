@@ -40,18 +40,20 @@ internal sealed class OneShotTable
 
     public bool Has(ZPath path) => Has(path, isChild: false) || Has(path, isChild: true);
 
-    /// <summary>Removes the watches that a change fires, and fires them.</summary>
+    /// <summary>Removes the watches that a change fires, and fires them. False if there are none.</summary>
     /// <param name="path">The path of the change, as the ensemble names it.</param>
     /// <param name="change">The event for their holders.</param>
-    public void Fire(ZPath path, WatchEvent change)
+    public bool TryFire(ZPath path, WatchEvent change)
     {
-        if (_armed.Count == 0)
-            return;
+        int before = _armed.Count;
+        if (before == 0)
+            return false;
         bool isOfChildren = change.Type == WatchEventType.NodeChildrenChanged;
         if (!isOfChildren)
             Fire((path.Value, IsChild: false), change);
         if (isOfChildren || change.Type == WatchEventType.NodeDeleted)
             Fire((path.Value, IsChild: true), change);
+        return _armed.Count < before;
     }
 
     /// <summary>Removes all armed watches.</summary>

@@ -16,9 +16,10 @@ internal sealed class TreeListing
     private readonly List<ListedZnode> _znodes = [];
     private readonly List<ZPath> _vanished = [];
     private readonly List<(ZPath Path, ErrorCode Code)> _refused = [];
+    private readonly bool _needsRoot;
     private bool _isReadOneByOne;
 
-    private TreeListing(ZPath root) => Root = root;
+    private TreeListing(ZPath root, bool needsRoot) => (Root, _needsRoot) = (root, needsRoot);
 
     public ZPath Root { get; }
 
@@ -51,11 +52,13 @@ internal sealed class TreeListing
     /// <param name="root">The ensemble's path.</param>
     /// <param name="isRecursive">Whether to read the subtree too.</param>
     /// <param name="most">The number of znodes after which it stops.</param>
+    /// <param name="needsRoot">Whether it is an error if the client cannot read the root of a subtree.</param>
     /// <exception cref="CoordinationException">The root could not be read.</exception>
     /// <exception cref="ObjectDisposedException">The client has ended.</exception>
-    public static async ValueTask<TreeListing> ReadAsync(ClientCore core, ZPath root, bool isRecursive, int most)
+    public static async ValueTask<TreeListing> ReadAsync(
+        ClientCore core, ZPath root, bool isRecursive, int most, bool needsRoot)
     {
-        var listing = new TreeListing(root);
+        var listing = new TreeListing(root, needsRoot);
         if (isRecursive)
             await listing.ReadTreeAsync(core, most).ConfigureAwait(false);
         else
@@ -161,9 +164,9 @@ internal sealed class TreeListing
 
     private void NoteChildren(ZPath path, ErrorCode code, Response? answer, long eventsBefore, Queue<ZPath> unread)
     {
-        // A znode without read permission is still listed, unless it is the root. After any other error its children
-        // would be missing.
-        bool isKnown = code is ErrorCode.Ok or ErrorCode.NoNode || (code == ErrorCode.NoAuth && path != Root);
+        // A znode without read permission is still listed. After any other error its children would be missing.
+        bool isKnown = code is ErrorCode.Ok or ErrorCode.NoNode
+            || (code == ErrorCode.NoAuth && (path != Root || !_needsRoot));
         if (!isKnown)
         {
             _refused.Add((path, code));

@@ -103,6 +103,13 @@ internal sealed partial class WatchArmer(
             RemoveAtServer(arming.Path, arming.IsChild ? WatcherType.Children : WatcherType.Data);
     }
 
+    /// <summary>One-shot watches have fired. A persistent watch may have stayed at the server only for them.</summary>
+    public void OnFired(ZPath path)
+    {
+        if (_foreign is { } foreign && foreign.Watches(path))
+            RemoveAtServer(path, WatcherType.Any);
+    }
+
     /// <summary>
     /// A read has armed a one-shot watch, unless it relied on a persistent watch that was refused since.
     /// </summary>

@@ -63,7 +63,8 @@ internal sealed class WatchHub
 
         WatchEvent seen = See(change, state);
         // An event that comes while watches are armed again stands for all that were missed.
-        _oneShots.Fire(change.Path, _armer.IsRearming ? seen with { Coalesced = true } : seen);
+        if (_oneShots.TryFire(change.Path, _armer.IsRearming ? seen with { Coalesced = true } : seen))
+            _armer.OnFired(change.Path);
         if (change.Coalesced)
             return; // It stands for what one-shot watches missed. Persistent ones are told of each change.
         if (_watches.TryGetPlain(change.Path, out SharedWatch? plain))
@@ -282,6 +283,8 @@ internal sealed class WatchHub
     {
         if (watch.Waiting is { } waiting)
             waiting.Add(change, EventCount, _armer.ReplayCount);
+        else if (change.Zxid is null && _armer.IsRearming && watch.IsHolding)
+            watch.MissedMore = true; // It may be an old change that a one-shot watch has missed.
         else
             Receive(watch, new HeldEvent(change, EventCount), seen);
     }

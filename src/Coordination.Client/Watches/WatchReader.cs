@@ -43,7 +43,7 @@ internal sealed class WatchReader : IThreadPoolWorkItem
     {
         int gaps = await PassGapAsync(core, () => stream.Watch).ConfigureAwait(false);
         TreeListing listing = await TreeListing
-            .ReadAsync(core, stream.FullPath, stream.IsRecursive, int.MaxValue).ConfigureAwait(false);
+            .ReadAsync(core, stream.FullPath, stream.IsRecursive, int.MaxValue, needsRoot: true).ConfigureAwait(false);
         bool isTold = false;
         core.WithWatches(stream, (hub, told) => isTold = hub.Synchronize(told, listing, gaps));
         return isTold;
@@ -53,7 +53,7 @@ internal sealed class WatchReader : IThreadPoolWorkItem
     {
         await PassGapAsync(core, () => watch).ConfigureAwait(false);
         TreeListing listing = await TreeListing
-            .ReadAsync(core, watch.Path, watch.IsRecursive, MostCompared).ConfigureAwait(false);
+            .ReadAsync(core, watch.Path, watch.IsRecursive, MostCompared, needsRoot: false).ConfigureAwait(false);
         if (listing.Znodes.Count == 0)
             listing.MissingSince = await FindMissingSinceAsync(core, watch.Path).ConfigureAwait(false);
         bool isTold = false;

@@ -26,6 +26,9 @@ public sealed class RealZooKeeper : IAsyncLifetime
         }
     }
 
+    /// <summary>Its version; null if there is none.</summary>
+    public Version? Version => _server?.Version;
+
     public async ValueTask InitializeAsync()
     {
         if (ZooKeeperInstallation.Missing is null)

@@ -1,4 +1,4 @@
-using Coordination.Transports.Tcp.Client;
+using static Coordination.Interop.Tests.Tcp.RealWatches;
 
 namespace Coordination.Interop.Tests.Tcp;
 
@@ -8,8 +8,6 @@ namespace Coordination.Interop.Tests.Tcp;
 /// </summary>
 public sealed class WatchesOfOnePathTests(RealZooKeeper real) : IClassFixture<RealZooKeeper>
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
-
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -98,9 +96,6 @@ public sealed class WatchesOfOnePathTests(RealZooKeeper real) : IClassFixture<Re
         Assert.Equal(WatchEventType.NodeChildrenChanged, (await FiredAsync(children)).Type);
     }
 
-    private static async Task<ZPath> MakeAsync(CoordinationClient client) =>
-        await client.CreateAsync("/w-", mode: CreateMode.PersistentSequential);
-
     // The same twice, as a watch that has become a one-shot tells the first.
     private static async Task ChangeAsync(CoordinationClient client, ZPath path)
     {
@@ -136,26 +131,4 @@ public sealed class WatchesOfOnePathTests(RealZooKeeper real) : IClassFixture<Re
 
         return told;
     }
-
-    private static async Task<IAsyncEnumerator<WatchEvent>> WatchAsync(
-        CoordinationClient client, ZPath path, bool isRecursive)
-    {
-        IAsyncEnumerator<WatchEvent> events =
-            client.WatchAsync(path, new WatchOptions { Recursive = isRecursive }).GetAsyncEnumerator();
-        Assert.Equal(WatchEventType.Armed, (await NextAsync(events)).Type);
-        return events;
-    }
-
-    private static async Task<WatchEvent> NextAsync(IAsyncEnumerator<WatchEvent> events)
-    {
-        Assert.True(await events.MoveNextAsync().AsTask().WaitAsync(Patience, TimeProvider.System));
-        return events.Current;
-    }
-
-    private static Task<WatchEvent> FiredAsync(OneShotWatch watch) =>
-        watch.FiredAsync().AsTask().WaitAsync(Patience, TimeProvider.System);
-
-    private static ValueTask<CoordinationClient> ConnectAsync(string connectString) =>
-        CoordinationClient.ConnectAsync(
-            new TcpTransport(ConnectionString.Parse(connectString)), RealZooKeeper.Patient);
 }

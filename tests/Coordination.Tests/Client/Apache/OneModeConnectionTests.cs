@@ -3,9 +3,7 @@ using Coordination.Tests.Client.Scripted;
 
 namespace Coordination.Tests.Client.Apache;
 
-/// <summary>
-/// The watches of one path are tested at the real Apache ZooKeeper 3.8; here is what later versions tell besides.
-/// </summary>
+/// <summary>Watches at a server that replays nothing, and may keep only one mode for a path.</summary>
 public sealed class OneModeConnectionTests
 {
     [Theory]
@@ -45,5 +43,68 @@ public sealed class OneModeConnectionTests
         _ = scripted.Client.ExistsAsync("/w", new ReadOptions { Watch = gone });
 
         Assert.True(((ExistsRequest)scripted.Server.SentOf<ExistsRequest>().Last().Body).Watch);
+    }
+
+    [Fact]
+    public void A_watch_that_stayed_for_a_one_shot_watch_is_removed_when_that_has_fired()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected(remembersAnswers: false);
+        using var leaving = new CancellationTokenSource();
+        EventReader stream = WatchBelow(scripted, leaving.Token);
+        using OneShotWatch once = WatchOnce(scripted, "/w");
+        leaving.Cancel();
+        Assert.ThrowsAny<OperationCanceledException>(stream.Read);
+        stream.Dispose();
+        Assert.Empty(scripted.Server.SentOf<RemoveWatchesRequest>());
+
+        scripted.Server.Tell(WatchEventType.NodeDataChanged, "/w", 2);
+
+        Assert.Equal(
+            new RemoveWatchesRequest("/w", WatcherType.Any),
+            Assert.Single(scripted.Server.SentOf<RemoveWatchesRequest>()).Body);
+    }
+
+    [Fact]
+    public void A_stream_does_not_get_the_missed_event_of_a_one_shot_watch_as_a_new_one()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected(remembersAnswers: false);
+        EventReader stream = WatchBelow(scripted, CancellationToken.None);
+        using OneShotWatch once = WatchOnce(scripted, "/w/a");
+        scripted.Reconnect();
+        scripted.Accept(remembersAnswers: false);
+        SentRequest[] rearmings = [.. scripted.Server.SentOf<SetWatchesRequest>()];
+        var childless = new GetChildrenResponse([], new Stat { Pzxid = new Zxid(2) });
+        var listing = new MultiResponse([new(OpCode.GetChildren2, ErrorCode.Ok, childless)]);
+
+        scripted.Server.Answer(rearmings[0].Xid, 2, new SetWatchesResponse(false));
+        scripted.Server.Tell(WatchEventType.NodeDeleted, "/w/a", zxid: null);
+        scripted.Server.Answer(rearmings[1].Xid, 2, new SetWatchesResponse(false));
+        scripted.Clock.RunPosted();
+        for (int answered = 0; answered < scripted.Server.SentOf<MultiReadRequest>().Count(); answered++)
+        {
+            scripted.Server.AnswerLast<MultiReadRequest>(2, listing);
+            scripted.Clock.RunPosted();
+        }
+
+        Assert.Equal([WatchEventType.Changed], stream.ReadTypes());
+        Assert.Equal(WatchEventType.NodeDeleted, scripted.Finish(once.FiredAsync()).Type);
+    }
+
+    private static EventReader WatchBelow(ScriptedClient scripted, CancellationToken leaving)
+    {
+        var stream = new EventReader(
+            scripted, scripted.Client.WatchAsync("/w", new WatchOptions { Recursive = true }, leaving));
+        scripted.Server.AnswerLast<AddWatchRequest>(1, EmptyResponse.Instance);
+        Assert.Equal([WatchEventType.Armed], stream.ReadTypes());
+        return stream;
+    }
+
+    private static OneShotWatch WatchOnce(ScriptedClient scripted, ZPath path)
+    {
+        var once = new OneShotWatch(scripted.Clock);
+        ValueTask<Stat?> reading = scripted.Client.ExistsAsync(path, new ReadOptions { Watch = once });
+        scripted.Server.AnswerLast<ExistsRequest>(1, new ExistsResponse(default(Stat)));
+        scripted.Finish(reading);
+        return once;
     }
 }

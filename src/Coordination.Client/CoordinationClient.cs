@@ -48,6 +48,10 @@ public sealed class CoordinationClient : ICoordinationClient
     /// <summary>The application's waits that may last for ever.</summary>
     internal LongWaits LongWaits => _core.LongWaits;
 
+    /// <summary>Whether anyone can read new znodes, unless a call names an ACL.</summary>
+    internal bool HasOpenDefaultAcl =>
+        _defaultAcl.Any(static entry => entry.Id == AuthId.Anyone && entry.Permissions.HasFlag(Permissions.Read));
+
     /// <summary>The log of recipes that have no other.</summary>
     internal ILoggerFactory LoggerFactory => _core.LoggerFactory;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using Coordination.Recipes.Internal;
 using Microsoft.Extensions.Configuration.Json;
 
 namespace Coordination.Configuration.Formats;
@@ -30,8 +31,9 @@ internal sealed class JsonKeys : IKeyFormat
             AddLists(written.RootElement, path: null, document.Lists);
             return document;
         }
-        catch (JsonException broken)
+        catch (JsonException thrown)
         {
+            JsonException broken = JsonFault.WithoutQuote(thrown);
             long line = (broken.LineNumber ?? 0) + 1;
             // The numbers in the message count from 0.
             string reason = broken.Message.Split(" LineNumber:")[0];

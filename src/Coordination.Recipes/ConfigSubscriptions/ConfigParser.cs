@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Coordination.Recipes.Internal;
 
 namespace Coordination.Recipes.ConfigSubscriptions;
 
@@ -27,7 +28,7 @@ public static class ConfigParser
         where T : class
     {
         ArgumentNullException.ThrowIfNull(type);
-        return Create(content => JsonSerializer.Deserialize(TextOf(content), type)
+        return Create(content => Deserialize(TextOf(content), type)
             ?? throw new JsonException("The document is null."));
     }
 
@@ -37,6 +38,18 @@ public static class ConfigParser
     {
         ArgumentNullException.ThrowIfNull(parse);
         return new SingleDocumentParser<T>(parse);
+    }
+
+    private static T? Deserialize<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> type)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(json, type);
+        }
+        catch (JsonException broken) when (JsonFault.Quotes(broken))
+        {
+            throw JsonFault.WithoutQuote(broken);
+        }
     }
 
     // Some editors begin a file with the mark, and the JSON reader takes it for a mistake.

@@ -1,3 +1,4 @@
+using Coordination.Recipes.Diagnostics;
 using Coordination.Recipes.Internal;
 using Coordination.Recipes.WaitingLine;
 using Coordination.Requests;
@@ -11,8 +12,10 @@ namespace Coordination.Recipes.ConfigSubscriptions;
 /// <remarks>
 /// The earlier versions of <c>/config/common.yml</c> are children of <c>/config/.history/common.yml</c>. A version that
 /// was written without a publisher, such as by a shell's <c>set</c>, is kept too when the next publisher replaces it.
+/// An earlier version has the client's default ACL. If that lets anyone read, it has its document's ACL. The server
+/// hides digests from a publisher without <see cref="Permissions.Admin"/>, so its own identity then takes their place.
 /// </remarks>
-public sealed class ConfigPublisher
+public sealed partial class ConfigPublisher
 {
     /// <summary>The number of earlier versions that are kept by default.</summary>
     public const int DefaultRevisions = 10;
@@ -135,7 +138,34 @@ public sealed class ConfigPublisher
         ZNode replaced, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
     {
         await _client.EnsurePathAsync(_history, cancellationToken: cancellationToken).ConfigureAwait(false);
-        ZPath revision = _history / ConfigRevision.Of(replaced.Stat).Name;
+        if (_client is CoordinationClient { HasOpenDefaultAcl: false })
+            return await KeepWithAclAsync(replaced, acl: null, document, cancellationToken).ConfigureAwait(false);
+        GetAclResponse rights = await _client.GetAclAsync(Path, null, cancellationToken).ConfigureAwait(false);
+        Acl[] shown = [.. rights.Acl.Where(static entry => !ZnodeRights.IsHidden(entry))];
+        if (shown.Length < rights.Acl.Count)
+        {
+            try
+            {
+                // Hidden digests cannot be written again. The publisher's own identity takes their place.
+                return await KeepWithAclAsync(replaced, [.. shown, .. Acl.CreatorAll], document, cancellationToken)
+                    .ConfigureAwait(false);
+            }
+            catch (RequestRejectedException anonymous) when (anonymous.Code == ErrorCode.InvalidAcl)
+            {
+                // The publisher has no identity, so one of the other entries has admitted it.
+            }
+        }
+
+        return await KeepWithAclAsync(replaced, shown, document, cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Replaces the document, and keeps its earlier version with an ACL; null for the default.</summary>
+    private async ValueTask<Stat> KeepWithAclAsync(
+        ZNode replaced, Acl[]? acl, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
+    {
+        var revision = new RevisionZnode(
+            _history / ConfigRevision.Of(replaced.Stat).Name,
+            acl is null || acl.SequenceEqual(Acl.Open) ? null : new CreateOptions { Acl = acl });
         bool fitsTogether = replaced.Data.Length + document.Length <= RequestRoom.Shared;
         Stat? stat = fitsTogether
             ? await TryReplaceAtOnceAsync(replaced, revision, document, cancellationToken).ConfigureAwait(false)
@@ -147,12 +177,13 @@ public sealed class ConfigPublisher
 
     /// <summary>Null if the version to replace is kept already, by a publisher that got no further.</summary>
     private async ValueTask<Stat?> TryReplaceAtOnceAsync(
-        ZNode replaced, ZPath revision, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
+        ZNode replaced, RevisionZnode revision, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
     {
         try
         {
             IReadOnlyList<OperationResult> results = await _client.Transaction()
-                .Set(Path, document, replaced.Stat.Version).Create(revision, replaced.Data)
+                .Set(Path, document, replaced.Stat.Version)
+                .Create(revision.Path, replaced.Data, options: revision.Options)
                 .CommitAsync(null, cancellationToken).ConfigureAwait(false);
             return results[0].Stat;
         }
@@ -163,7 +194,7 @@ public sealed class ConfigPublisher
     }
 
     private async ValueTask<Stat> KeepThenReplaceAsync(
-        ZNode replaced, ZPath revision, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
+        ZNode replaced, RevisionZnode revision, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
     {
         await KeepAsync(revision, replaced.Data, cancellationToken).ConfigureAwait(false);
         try
@@ -174,19 +205,22 @@ public sealed class ConfigPublisher
         catch (RequestRejectedException refused) when (refused.Code is not (ErrorCode.BadVersion or ErrorCode.NoNode))
         {
             // The version is still in force, so it is not an earlier one.
-            await ForgetAsync(revision, cancellationToken).ConfigureAwait(false);
+            await ForgetAsync(revision.Path, cancellationToken).ConfigureAwait(false);
             throw;
         }
     }
 
-    private async ValueTask KeepAsync(ZPath revision, ReadOnlyMemory<byte> data, CancellationToken cancellationToken)
+    private async ValueTask KeepAsync(
+        RevisionZnode revision, ReadOnlyMemory<byte> data, CancellationToken cancellationToken)
     {
         var broken = new BrokenConnections();
         while (true)
         {
             try
             {
-                await _client.CreateAsync(revision, data, cancellationToken: cancellationToken).ConfigureAwait(false);
+                await _client
+                    .CreateAsync(revision.Path, data, CreateMode.Persistent, revision.Options, cancellationToken)
+                    .ConfigureAwait(false);
                 return;
             }
             catch (RequestRejectedException kept) when (kept.Code == ErrorCode.NodeExists)
@@ -195,7 +229,7 @@ public sealed class ConfigPublisher
             }
             catch (OutcomeUnknownException unknown)
             {
-                if (broken.Note(unknown, revision, data.Length) is { } hopeless)
+                if (broken.Note(unknown, revision.Path, data.Length) is { } hopeless)
                     throw hopeless;
 
                 // Once more: the name of the znode tells whether it was created.
@@ -206,9 +240,17 @@ public sealed class ConfigPublisher
 
     private async ValueTask ForgetOldestAsync(CancellationToken cancellationToken)
     {
-        IReadOnlyList<ConfigRevision> kept = await GetHistoryAsync(cancellationToken).ConfigureAwait(false);
-        foreach (ConfigRevision revision in kept.Skip(_mostRevisions))
-            await ForgetAsync(_history / revision.Name, cancellationToken).ConfigureAwait(false);
+        try
+        {
+            IReadOnlyList<ConfigRevision> kept = await GetHistoryAsync(cancellationToken).ConfigureAwait(false);
+            foreach (ConfigRevision revision in kept.Skip(_mostRevisions))
+                await ForgetAsync(_history / revision.Name, cancellationToken).ConfigureAwait(false);
+        }
+        catch (CoordinationException failure)
+        {
+            // The document is written. This exception would tell the caller that it is not.
+            Log.HistoryStays(LoopLogger.Of<ConfigPublisher>(_client, factory: null), Path, LoggedReason.Of(failure));
+        }
     }
 
     private async ValueTask ForgetAsync(ZPath revision, CancellationToken cancellationToken)
@@ -235,4 +277,6 @@ public sealed class ConfigPublisher
         revisions.Sort(static (one, other) => other.Zxid.CompareTo(one.Zxid));
         return revisions;
     }
+
+    private readonly record struct RevisionZnode(ZPath Path, CreateOptions? Options);
 }

@@ -144,7 +144,18 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
     // Returns once there is a version in force.
     private async ValueTask LoadAsync(CancellationToken cancellationToken)
     {
-        await FirstReadingAsync(cancellationToken).ConfigureAwait(false);
+        try
+        {
+            await FirstReadingAsync(cancellationToken).ConfigureAwait(false);
+        }
+        catch (ObjectDisposedException) when (_client.State != ConnectionState.Closed)
+        {
+            var ended = new ObjectDisposedException(
+                nameof(ConfigSubscription<>), "The ensemble in this process was disposed or has failed.");
+            lock (_sync)
+                _state = _state with { Failure = ended };
+        }
+
         if (_state.Current is not null)
             return;
 

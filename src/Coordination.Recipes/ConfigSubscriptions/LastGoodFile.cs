@@ -131,7 +131,16 @@ internal sealed class LastGoodFile(string file, IReadOnlyList<ZPath> paths, bool
     private void WriteNew(string path, IReadOnlyList<ConfigDocument> documents)
     {
         // On Linux, a flush to the disk does not report its failure. A write that waits for the disk does.
-        using FileStream stream = File.Create(path, bufferSize: 64 << 10, FileOptions.WriteThrough);
+        var options = new FileStreamOptions
+        {
+            Mode = FileMode.Create,
+            Access = FileAccess.Write,
+            BufferSize = 64 << 10,
+            Options = FileOptions.WriteThrough,
+        };
+        if (!OperatingSystem.IsWindows() && new FileInfo(file) is { Exists: true } replaced)
+            options.UnixCreateMode = replaced.UnixFileMode | UnixFileMode.UserRead; // An operator may have set it.
+        using var stream = new FileStream(path, options);
         if (Only is null)
         {
             JsonSerializer.Serialize(

@@ -34,7 +34,8 @@ internal sealed class ItemDeferral(ItemClaim claim, AtomicCounter counter, TimeS
         {
             try
             {
-                if (await ItemRights.ReadAsync(claim.Client, claim.Path, _over).ConfigureAwait(false) is not { } rights)
+                if (await ZnodeRights.ReadAsync(claim.Client, claim.Path, _over).ConfigureAwait(false)
+                    is not { } rights)
                 {
                     Hold();
                     break;

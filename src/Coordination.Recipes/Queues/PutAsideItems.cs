@@ -45,7 +45,7 @@ internal static class PutAsideItems
         try
         {
             // Null if they are hidden: then the copy has the client's own.
-            CreateOptions? rights = await ItemRights.ReadAsync(client, item.Path, cancellationToken)
+            CreateOptions? rights = await ZnodeRights.ReadAsync(client, item.Path, cancellationToken)
                 .ConfigureAwait(false);
             if (item.Data.Length <= RequestRoom.Shared
                 && await TryMoveAsync(client, held, item, dead, rights, cancellationToken).ConfigureAwait(false))
@@ -130,7 +130,7 @@ internal static class PutAsideItems
             _item = await client.TryGetAsync(putAside, options: null, cancellationToken).ConfigureAwait(false);
             if (_item is null)
                 return false;
-            _rights = await ItemRights.ReadAsync(client, putAside, cancellationToken).ConfigureAwait(false)
+            _rights = await ZnodeRights.ReadAsync(client, putAside, cancellationToken).ConfigureAwait(false)
                 ?? throw CoordinationException.For(ErrorCode.NoAuth, putAside);
             return true;
         }

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Coordination.Recipes.Containers.Engines;
 using Coordination.Recipes.Containers.Running.Deciding;
+using Coordination.Recipes.Internal;
 
 namespace Coordination.Recipes.Containers.Running.Documents;
 
@@ -57,7 +58,7 @@ internal static class RunCodec
         }
         catch (JsonException broken)
         {
-            return wish with { Fault = $"The request cannot be read: {broken.Message}" };
+            return wish with { Fault = $"The request cannot be read: {JsonFault.WithoutQuote(broken).Message}" };
         }
     }
 

@@ -1,4 +1,8 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 using Coordination.Configuration.Formats;
+using Coordination.Recipes.ConfigSubscriptions;
 
 namespace Coordination.Tests.Configuration.Formats;
 
@@ -53,4 +57,19 @@ public sealed class JsonKeysTests
 
     [Fact]
     public void A_document_may_say_that_it_has_no_keys() => Assert.Equal(0, new JsonKeys().Read("{}")?.Keys.Count);
+
+    [Fact]
+    public void A_misspelled_word_does_not_show_the_rest_of_the_document()
+    {
+        const string Json = """{ "tls": ture, "password": "hunter2" }""";
+        var type = (JsonTypeInfo<object>)JsonSerializerOptions.Default.GetTypeInfo(typeof(object));
+        ConfigDocument[] documents = [new("/a", Encoding.UTF8.GetBytes(Json), default)];
+
+        string ofKeys = Assert.Throws<FormatException>(() => new JsonKeys().Read(Json)).ToString();
+        string ofType = Assert.Throws<JsonException>(() => ConfigParser.Json(type).Parse(documents)).ToString();
+
+        Assert.Contains("hunter2", Assert.ThrowsAny<JsonException>(() => JsonDocument.Parse(Json)).Message);
+        Assert.Contains("Line 1, column 11: A word is an invalid JSON literal", ofKeys, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", ofKeys + ofType, StringComparison.Ordinal);
+    }
 }

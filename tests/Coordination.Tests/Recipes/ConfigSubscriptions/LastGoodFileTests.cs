@@ -31,6 +31,19 @@ public sealed class LastGoodFileTests : IDisposable
         Assert.All(others, other => Assert.Equal("part", File.ReadAllText(other)));
     }
 
+    [Fact]
+    public void A_private_file_stays_private()
+    {
+        if (OperatingSystem.IsWindows())
+            throw TestPlatform.Needs("Linux or macOS");
+        const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        File.SetUnixFileMode(Leave(_file, TimeSpan.Zero), Private);
+
+        new LastGoodFile(_file, ["/limit"], isSubtree: false).Write(Documents);
+
+        Assert.Equal(Private, File.GetUnixFileMode(_file));
+    }
+
     private static string Leave(string path, TimeSpan age)
     {
         File.WriteAllText(path, "part");

@@ -44,7 +44,7 @@ public sealed class PoolHost : IAsyncDisposable
     /// <param name="offer">The new offer. The name must stay.</param>
     /// <param name="cancellationToken">Ends the waiting. The change is made all the same, sooner or later.</param>
     /// <exception cref="ArgumentException">The name has changed, or a value is out of range.</exception>
-    /// <exception cref="RequestRejectedException">The ensemble refuses the change.</exception>
+    /// <exception cref="RequestRejectedException">The ensemble refuses the change. Earlier steps stay.</exception>
     /// <exception cref="InvalidOperationException">Another process offers a host of the same name.</exception>
     public async ValueTask UpdateAsync(HostOffer offer, CancellationToken cancellationToken = default)
     {

@@ -23,6 +23,7 @@ internal sealed class PoolFollower : IAsyncDisposable
 
     private readonly ICoordinationClient _client;
     private readonly PoolBook _book;
+    private readonly SliceOwners _owners;
     private readonly Action _wake;
     private readonly CancellationTokenSource _stop;
     private readonly EventBatches _events;
@@ -41,6 +42,7 @@ internal sealed class PoolFollower : IAsyncDisposable
     {
         _client = client;
         _book = book;
+        _owners = new SliceOwners(client, book.Paths.Slices);
         _wake = wake;
         _stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var watching = new WatchOptions
@@ -76,10 +78,13 @@ internal sealed class PoolFollower : IAsyncDisposable
         {
             if (change.Coalesced)
                 return false;
+            _owners.Note(change);
             Note(change);
         }
 
-        foreach (ZPath[] batch in _unread.ToArray().Chunk(ReadsAtOnce))
+        // The parent of all slices comes last, so that it shows every process that has changed an account.
+        ZPath[] unread = _unread.Count == 0 ? [] : [.. _unread, _book.Paths.Slices];
+        foreach (ZPath[] batch in unread.Chunk(ReadsAtOnce))
             await ReadAsync(batch).ConfigureAwait(false);
         _unread.Clear();
         Settled = _told;
@@ -171,7 +176,11 @@ internal sealed class PoolFollower : IAsyncDisposable
         {
             if (results[i].Code is not (ErrorCode.Ok or ErrorCode.NoNode))
                 throw CoordinationException.For(results[i].Code, paths[i]); // A sum without it would be too small.
-            _book.Take(paths[i], results[i].Body is GetDataResponse body ? new ZNode(paths[i], body) : null);
+            var body = results[i].Body as GetDataResponse;
+            if (paths[i] != _book.Paths.Slices)
+                _book.Take(paths[i], body is null ? null : new ZNode(paths[i], body));
+            else if (body is not null)
+                await _owners.CheckAsync(body.Stat, _told, _stop.Token).ConfigureAwait(false);
         }
     }
 }

@@ -63,4 +63,23 @@ public sealed class PoolRightsTests : PoolFixture
         Pass();
         Assert.True(InMemoryClient.Take(waiting).IsHeld);
     }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public void A_slice_that_cannot_be_read_is_not_granted_again(bool followsBefore)
+    {
+        Offer("h", 5);
+        Claim(1); // So the parent of all slices is open to all.
+        CoordinationClient hidden = World.Connect(static options =>
+        {
+            options.Auth.Add(new AuthCredentials("digest", "hidden:secret"u8.ToArray()));
+            options.DefaultAcl = Acl.CreatorAll;
+        });
+        Assert.NotNull(TryClaim(hidden.ResourcePool(Path), BuiltPool.Request("a", 4)).Slice);
+        ResourcePool pool = followsBefore ? Pool : World.Connect().ResourcePool(Path);
+
+        ValueTask<ClaimResult> claim = pool.TryClaimAsync(BuiltPool.Request("a", 4));
+        PassSeconds(15);
+
+        Assert.Equal(ErrorCode.NoAuth, World.Rejects(claim).Code);
+    }
 }

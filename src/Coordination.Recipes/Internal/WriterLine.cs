@@ -78,8 +78,15 @@ internal sealed class WriterLine
         long since = Volatile.Read(ref _impatientSince);
         if (since != 0 && _client.TimeProvider.GetElapsedTime(since) < WriterRule.Impatience)
             return false;
-        Stat? line = await _client.ExistsAsync(_line.Parent, options: null, cancellationToken).ConfigureAwait(false);
-        return line is { NumChildren: > 0 };
+        try
+        {
+            return await _client.ExistsAsync(_line.Parent, options: null, cancellationToken).ConfigureAwait(false)
+                is { NumChildren: > 0 };
+        }
+        catch (RequestRejectedException hidden) when (hidden.Code == ErrorCode.NoAuth)
+        {
+            return false; // The line has the ACL of another writer.
+        }
     }
 
     // The last to leave deletes the container, so that the znode can be deleted without waiting for the reaper.

@@ -170,10 +170,7 @@ internal sealed class OwnZnode(ICoordinationClient client, ZPath path, PresentZn
         AddTo(transaction, replaced, data.Length <= RequestRoom.Shared ? data : default);
         IReadOnlyList<OperationResult> results =
             await transaction.CommitAsync(_options, cancellationToken).ConfigureAwait(false);
-
-        // Apache ZooKeeper before 3.8.1 and 3.9 answers a create in a transaction without its stat (ZOOKEEPER-4026).
-        return results[^1].Stat is { } told && told.EphemeralOwner != SessionId.None
-            ? told : await client.ExistsAsync(path, options: null, cancellationToken).ConfigureAwait(false) ?? default;
+        return await CreatedStat.ReadAsync(client, path, results[^1], cancellationToken).ConfigureAwait(false);
     }
 
     private void AddTo(ICoordinationTransaction transaction, Stat? replaced, ReadOnlyMemory<byte> data)

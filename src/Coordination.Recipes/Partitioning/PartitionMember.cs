@@ -193,16 +193,24 @@ internal sealed partial class PartitionMember(
             // It is read after the member has entered all lines, so that it shows all who came before.
             IReadOnlyList<string>? children =
                 await _line.ChildrenAsync(entered[0].Mine, stop).ConfigureAwait(false);
+            string? owner = null;
             foreach ((int shard, Contender mine) in entered.ToArray())
             {
                 if (mine.MayHaveTwin)
                     children = await _line.ChildrenAsync(mine, stop).ConfigureAwait(false);
-                if (!IsFirst(shard, mine, children)
+                Turn turn = TurnOf(shard, mine, children);
+                if (turn.IsWaiting)
+                    owner = turn.Watch[0];
+                if (!turn.IsGranted
                     || !await HeldZnode.TryHoldAsync(client, mine.Session, mine.Path, stop).ConfigureAwait(false))
                     continue;
                 entered.Remove((shard, mine));
                 Begin(shard, mine);
             }
+
+            // This throws if the owner is unreadable. Its shard then looks free, and would be claimed without end.
+            if (owner is not null)
+                await client.TryGetAsync(_line.Parent / owner, options: null, stop).ConfigureAwait(false);
         }
         catch (SessionExpiredException)
         {
@@ -215,12 +223,13 @@ internal sealed partial class PartitionMember(
         }
     }
 
-    private static bool IsFirst(int shard, Contender mine, IReadOnlyList<string>? children)
+    private static Turn TurnOf(int shard, Contender mine, IReadOnlyList<string>? children)
     {
         if (children is null || !mine.Session.IsValid)
-            return false;
+            return Turn.Gone;
         return PlantedBugs.IsOn(PlantedRecipeBugs.ClaimsWithoutLooking)
-            || FirstInLine.Decide(children, mine.Name, permits: 1, [PartitionName.Label(shard)]).IsGranted;
+            ? Turn.Granted
+            : FirstInLine.Decide(children, mine.Name, permits: 1, [PartitionName.Label(shard)]);
     }
 
     private void Begin(int shard, Contender mine)

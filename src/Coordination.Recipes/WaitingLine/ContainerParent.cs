@@ -53,7 +53,14 @@ internal static class ContainerParent
 
     private static async ValueTask CheckRootAsync(ICoordinationClient client, CancellationToken cancellationToken)
     {
-        if (await client.ExistsAsync(ZPath.Root, options: null, cancellationToken).ConfigureAwait(false) is null)
-            await client.GetAsync(ZPath.Root, options: null, cancellationToken).ConfigureAwait(false); // It throws.
+        try
+        {
+            if (await client.ExistsAsync(ZPath.Root, options: null, cancellationToken).ConfigureAwait(false) is null)
+                await client.GetAsync(ZPath.Root, options: null, cancellationToken).ConfigureAwait(false); // It throws.
+        }
+        catch (RequestRejectedException hidden) when (hidden.Code == ErrorCode.NoAuth)
+        {
+            // Only an existing znode has an ACL.
+        }
     }
 }

@@ -166,11 +166,8 @@ internal sealed class ContenderLine(
             .Create(own, data, Mode).Create(parent / prefix.Companion, data, Mode)
             .CommitAsync(ForPlace, cancellationToken).ConfigureAwait(false);
         ZPath path = results[0].Path!.Value; // Not null: the answer to a create has a path.
-
-        // Apache ZooKeeper before 3.8.1 and 3.9 answers a create in a transaction without its stat (ZOOKEEPER-4026).
-        Stat? stat = results[0].Stat is { } told && told.EphemeralOwner != SessionId.None
-            ? told : await client.ExistsAsync(path, options: null, cancellationToken).ConfigureAwait(false);
-        return (path, results[1].Path, stat ?? default);
+        Stat stat = await CreatedStat.ReadAsync(client, path, results[0], cancellationToken).ConfigureAwait(false);
+        return (path, results[1].Path, stat);
     }
 
     /// <summary>

@@ -24,6 +24,10 @@ internal static class ContenderNames
             {
                 // There has been a session, then, and the client opens the next one.
             }
+            catch (RequestRejectedException hidden) when (hidden.Code == ErrorCode.NoAuth)
+            {
+                return; // This answer comes in a session too.
+            }
         }
     }
 

@@ -16,6 +16,7 @@ internal sealed class RequestFrames
     private readonly byte[][] _sets;
     private readonly byte[][] _creates;
     private readonly int[] _created;
+    private readonly int[] _nameOffsets;
     private ulong _random = 88_172_645_463_325_252;
 
     public RequestFrames(LoadPlan plan)
@@ -30,6 +31,7 @@ internal sealed class RequestFrames
             ? Frames(plan.Connections, i => CreateFrame(plan.Parent(i) / FirstName, data))
             : [];
         _created = new int[_creates.Length];
+        _nameOffsets = [.. Enumerable.Range(0, _creates.Length).Select(i => plan.Parent(i).Value.Length + 1)];
     }
 
     /// <summary>The next request of a connection. It is valid until the next call.</summary>
@@ -53,7 +55,7 @@ internal sealed class RequestFrames
     private byte[] NextCreate(int connection)
     {
         byte[] frame = _creates[connection];
-        WriteName(frame, _plan.Parent(connection).Value.Length + 1, _created[connection]++);
+        WriteName(frame, _nameOffsets[connection], _created[connection]++);
         return frame;
     }
 

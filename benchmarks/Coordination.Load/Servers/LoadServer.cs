@@ -217,7 +217,8 @@ internal sealed class LoadServer : IAsyncDisposable
             }
             catch (Exception notYet) when (notYet is SocketException or IOException)
             {
-                Thread.Sleep(1);
+                // Each attempt takes processor time from the server. This pause adds at most 1 % to a long start.
+                Thread.Sleep(1 + ((int)Stopwatch.GetElapsedTime(began).TotalMilliseconds / 100));
             }
         }
 

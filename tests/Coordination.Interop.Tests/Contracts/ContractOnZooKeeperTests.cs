@@ -20,7 +20,8 @@ public sealed class ContractOnZooKeeperTests(ZooKeeperContractFixture real) : IC
     public async Task Holds_or_differs_as_is_said(string name)
     {
         ContractCase contract = ContractCases.All.Single(contract => contract.Name == name);
-        if (!ContractDifferences.All.TryGetValue(name, out string? difference))
+        Version version = (await real.ServerForAsync(contract)).Version;
+        if (!ContractDifferences.Of(version).TryGetValue(name, out string? difference))
         {
             await real.RunAsync(contract, Patience);
             return;

@@ -22,14 +22,7 @@ public sealed class ZooKeeperContractFixture : IAsyncLifetime
     /// <param name="patience">The longest time that it may take.</param>
     public async Task RunAsync(ContractCase contract, TimeSpan patience)
     {
-        Counterpart.Require(ZooKeeperInstallation.Missing);
-        bool requiresDigest = contract.Needs.HasFlag(ContractNeeds.RequiredIdentity);
-        if (!_servers.TryGetValue(requiresDigest, out ZooKeeperServer? server))
-        {
-            server = await ZooKeeperServer.StartAsync(Ordinary with { RequiresDigest = requiresDigest });
-            _servers.Add(requiresDigest, server);
-        }
-
+        ZooKeeperServer server = await ServerForAsync(contract);
         var transport = new TcpTransport(ConnectionString.Parse(server.ConnectString));
         await contract.RunAsync(new ContractHost(transport, CoordinationTime.Default, Offers)
         {
@@ -44,5 +37,18 @@ public sealed class ZooKeeperContractFixture : IAsyncLifetime
     {
         foreach (ZooKeeperServer server in _servers.Values)
             await server.DisposeAsync();
+    }
+
+    internal async Task<ZooKeeperServer> ServerForAsync(ContractCase contract)
+    {
+        Counterpart.Require(ZooKeeperInstallation.Missing);
+        bool requiresDigest = contract.Needs.HasFlag(ContractNeeds.RequiredIdentity);
+        if (!_servers.TryGetValue(requiresDigest, out ZooKeeperServer? server))
+        {
+            server = await ZooKeeperServer.StartAsync(Ordinary with { RequiresDigest = requiresDigest });
+            _servers.Add(requiresDigest, server);
+        }
+
+        return server;
     }
 }

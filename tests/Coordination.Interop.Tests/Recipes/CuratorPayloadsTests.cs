@@ -17,18 +17,10 @@ public sealed class CuratorPayloadsTests
     private const string Everything =
         "{scheme}://{address}:{port}/{name}/{id}?{ssl-port}{[}{ service-type }{]}{unknown}{registration-time-utc}";
 
-    private static readonly string[] Jars =
-        ["/usr/share/java/curator-recipes.jar", "/usr/share/java/curator-x-discovery.jar"];
-
-    private static string? Missing =>
-        ZooKeeperInstallation.Missing ?? (Jars.All(File.Exists)
-            ? null
-            : "there is no Curator (apt-get install libcurator-recipes-java libcurator-discovery-java).");
-
     [Fact]
     public async Task Java_reads_payloads_and_addresses_as_we_mean_them()
     {
-        Counterpart.Require(Missing);
+        Counterpart.Require(CuratorInstallation.Missing);
         await using OurServer server = OurServer.Start();
         await using CoordinationClient client =
             await CoordinationClient.ConnectAsync(new TcpTransport(ConnectionString.Parse(server.ConnectString)));
@@ -51,7 +43,7 @@ public sealed class CuratorPayloadsTests
             ours with { Name = "texts", Payload = """{"a": 1}""" });
 
         ProcessStartInfo start =
-            ZooKeeperInstallation.Java(Jars, [PathOf("CuratorPayloads.java"), server.ConnectString, Services]);
+            CuratorInstallation.Java([PathOf("CuratorPayloads.java"), server.ConnectString, Services]);
         using Process curator = Process.Start(start)!; // Not null: no shell is asked to start it.
         Task<string> errors = curator.StandardError.ReadToEndAsync();
         string? begun = await curator.StandardOutput.ReadLineAsync();

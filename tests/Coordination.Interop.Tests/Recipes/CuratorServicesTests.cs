@@ -13,20 +13,12 @@ public sealed class CuratorServicesTests(RealZooKeeper real) : IClassFixture<Rea
     private const string Services = "/interop/services";
     private const string Members = "/interop/group";
 
-    private static readonly string[] Jars =
-        ["/usr/share/java/curator-recipes.jar", "/usr/share/java/curator-x-discovery.jar"];
-
-    private static string? Missing =>
-        ZooKeeperInstallation.Missing ?? (Jars.All(File.Exists)
-            ? null
-            : "there is no Curator (apt-get install libcurator-recipes-java libcurator-discovery-java).");
-
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Curator_and_we_find_each_others_instances_and_members(bool isReal)
     {
-        Counterpart.Require(Missing);
+        Counterpart.Require(CuratorInstallation.Missing);
         await using OurServer? ours = isReal ? null : OurServer.Start();
         string server = ours?.ConnectString ?? real.ConnectString;
         await using CoordinationClient client =
@@ -46,8 +38,8 @@ public sealed class CuratorServicesTests(RealZooKeeper real) : IClassFixture<Rea
         });
         await using GroupMembership member = await client.Group(Members).JoinAsync("ours", "of ours"u8.ToArray());
 
-        ProcessStartInfo start = ZooKeeperInstallation.Java(
-            Jars, [PathOf("CuratorServices.java"), server, Services, Members]);
+        ProcessStartInfo start = CuratorInstallation.Java(
+            [PathOf("CuratorServices.java"), server, Services, Members]);
         using Process curator = Process.Start(start)!; // Not null: no shell is asked to start it.
         Task<string> errors = curator.StandardError.ReadToEndAsync();
         Assert.True(await curator.StandardOutput.ReadLineAsync() == "ready", "Curator has not begun.");

@@ -12,13 +12,8 @@ namespace Coordination.Interop.Tests.Recipes;
 /// </summary>
 public sealed class MixedContendersTests(RealZooKeeper real) : IClassFixture<RealZooKeeper>
 {
-    private const string CuratorJar = "/usr/share/java/curator-recipes.jar";
     private const int Rounds = 25;
     private const string HoldMs = "10";
-
-    private static string? MissingCurator =>
-        ZooKeeperInstallation.Missing ?? (File.Exists(CuratorJar)
-            ? null : "there is no Curator (apt-get install libcurator-recipes-java).");
 
     [Theory]
     [InlineData(false, "lock")]
@@ -27,7 +22,7 @@ public sealed class MixedContendersTests(RealZooKeeper real) : IClassFixture<Rea
     [InlineData(true, "election")]
     public async Task Curator_and_we_contend_for_one_mutex(bool isReal, string what)
     {
-        Counterpart.Require(MissingCurator);
+        Counterpart.Require(CuratorInstallation.Missing);
         await OnAsync(isReal, server => ContendAsync(
             Curator(server, $"/mixed/curator-{what}", what), Curator(server, $"/mixed/curator-{what}", what),
             Ours(server, $"/mixed/curator-{what}", "mutex"), Ours(server, $"/mixed/curator-{what}", "mutex")));
@@ -39,7 +34,7 @@ public sealed class MixedContendersTests(RealZooKeeper real) : IClassFixture<Rea
     public async Task Curator_and_we_read_together_and_write_alone(bool isReal)
     {
         const string Path = "/mixed/read-write";
-        Counterpart.Require(MissingCurator);
+        Counterpart.Require(CuratorInstallation.Missing);
         await OnAsync(isReal, server => ContendAsync(
             Curator(server, Path, "read"), Curator(server, Path, "write"),
             Ours(server, Path, "read"), Ours(server, Path, "write")));
@@ -115,7 +110,9 @@ public sealed class MixedContendersTests(RealZooKeeper real) : IClassFixture<Rea
 
     private static Contender Curator(string server, string path, string what) => new(
         server, path, "java",
-        ["-Xmx64m", "-cp", CuratorJar, PathOf("CuratorContender.java"), .. Usual(server, path), what], what == "read");
+        ["-Xmx64m", "-cp", CuratorInstallation.ClassPath, PathOf("CuratorContender.java"), .. Usual(server, path),
+            what],
+        what == "read");
 
     private static Contender Ours(string server, string path, string mode) => new(
         server, path, RecipeProcess.Host,

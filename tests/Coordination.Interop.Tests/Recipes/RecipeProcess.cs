@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using Coordination.Interop.Tests.Tcp;
@@ -11,6 +12,7 @@ namespace Coordination.Interop.Tests.Recipes;
 internal sealed class RecipeProcess : IAsyncDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly ConcurrentDictionary<string, int> Starts = new();
 
     private readonly Process _process;
     private readonly Task _reading;
@@ -53,7 +55,8 @@ internal sealed class RecipeProcess : IAsyncDisposable
     {
         string[] each = servers.Split(',');
         var proxy = new CuttableProxy(each[0]);
-        string[] all = [AssemblyPath, .. arguments, "--connect", string.Join(',', [proxy.ConnectString, .. each[1..]])];
+        string assembly = NextAssemblyFor(string.Join(' ', arguments.TakeWhile(word => !word.StartsWith('-'))));
+        string[] all = [assembly, .. arguments, "--connect", string.Join(',', [proxy.ConnectString, .. each[1..]])];
         var start = new ProcessStartInfo(Host, all)
         {
             RedirectStandardInput = true,
@@ -144,6 +147,11 @@ internal sealed class RecipeProcess : IAsyncDisposable
                 root, "samples", "Recipes", "bin", built.Parent?.Name ?? "", built.Name, "Recipes.dll");
         }
     }
+
+    // Under .ci/released, every second process is of the released version.
+    private static string NextAssemblyFor(string command) =>
+        Environment.GetEnvironmentVariable("COORDINATION_RELEASED_RECIPES") is { } released
+        && Starts.AddOrUpdate(command, 1, (_, count) => count + 1) % 2 == 0 ? released : AssemblyPath;
 
     private async Task SignalAsync(string signal)
     {

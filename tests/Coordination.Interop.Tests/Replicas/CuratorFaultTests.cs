@@ -17,13 +17,13 @@ public sealed class CuratorFaultTests : IDisposable
     public async Task Curator_keeps_its_sessions_its_lock_its_caches_and_the_order_of_its_requests()
     {
         TestScale.SkipIfQuick();
-        Counterpart.Require(CuratorTests.Missing);
+        Counterpart.Require(CuratorInstallation.Missing);
         FaultyDisk[] disks = await FaultyDisk.CreateAsync(_folder, ReplicaCluster.Size);
         await using var network = new ProxyNetwork();
         await using var cluster = new ReplicaCluster(_folder, network, disks) { Flags = ["--reconfig"] };
         await cluster.FoundAsync();
         string program = Path.Combine(AppContext.BaseDirectory, "Replicas", "CuratorFaults.java");
-        ProcessStartInfo start = ZooKeeperInstallation.Java(CuratorTests.Jars, [program, cluster.ConnectString]);
+        ProcessStartInfo start = CuratorInstallation.Java([program, cluster.ConnectString]);
         start.RedirectStandardError = false;
         using Process curator = Process.Start(start)!; // Not null: no shell is asked to start it.
         try

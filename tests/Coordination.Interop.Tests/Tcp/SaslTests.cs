@@ -152,6 +152,7 @@ public sealed class SaslTests
                 file, JaasFile.Client(user, password), TestContext.Current.CancellationToken);
             string[] arguments =
             [
+                "-Dzookeeper.fips-mode=false", // From 3.9 on, that mode is the default, and forbids DIGEST-MD5.
                 $"-Djava.security.auth.login.config={file}", "-cp", ZooKeeperInstallation.ClassPath, .. program,
             ];
             (int ExitCode, string Output, string Errors)? run = await OtherProgram.RunAsync("java", arguments, input);

@@ -26,7 +26,8 @@ public sealed class TlsInteropTests : IAsyncLifetime
         "CN=ann+OU=several, O=Org",
     ];
 
-    private readonly TestAuthority _authority = new();
+    // The Java client of ZooKeeper 3.9 checks the name that DNS has for the address.
+    private readonly TestAuthority _authority = new() { HostName = "localhost" };
     private ZooKeeperServer? _real;
     private ZooKeeperTls? _files;
     private OurServer? _ours;

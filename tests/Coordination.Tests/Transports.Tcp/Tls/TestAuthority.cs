@@ -33,6 +33,9 @@ internal sealed class TestAuthority : IDisposable
     /// <summary>The URL of its own certificate, which it writes into those that it issues; null for none.</summary>
     public string? Url { get; init; }
 
+    /// <summary>A name that the certificates have beside their addresses; null for none.</summary>
+    public string? HostName { get; init; }
+
     public X509Certificate2 Issue(string subject, params IPAddress[] addresses)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -40,6 +43,8 @@ internal sealed class TestAuthority : IDisposable
         var names = new SubjectAlternativeNameBuilder();
         foreach (IPAddress address in addresses)
             names.AddIpAddress(address);
+        if (HostName is not null)
+            names.AddDnsName(HostName);
         request.CertificateExtensions.Add(names.Build());
         if (Url is not null)
             request.CertificateExtensions.Add(new X509AuthorityInformationAccessExtension(ocspUris: null, [Url]));

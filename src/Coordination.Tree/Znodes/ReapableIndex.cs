@@ -9,8 +9,8 @@ internal sealed class ReapableIndex
     private readonly List<int> _slots = [];
     private readonly Dictionary<int, int> _places = [];
 
-    // The next position of this round.
-    private int _next;
+    // The number of positions that this round has left. It goes backwards, so a removal hides no slot from it.
+    private int _left = int.MaxValue;
 
     public void Add(int slot)
     {
@@ -18,9 +18,7 @@ internal sealed class ReapableIndex
         _slots.Add(slot);
     }
 
-    /// <summary>
-    /// Removes a slot. The last slot takes its place, and is examined in the next round at the latest.
-    /// </summary>
+    /// <summary>Removes a slot. The last slot takes its place.</summary>
     public void Remove(int slot)
     {
         _places.Remove(slot, out int place);
@@ -36,9 +34,10 @@ internal sealed class ReapableIndex
     /// <summary>Returns the next slot of the round. Returns false at the end, and then a new round begins.</summary>
     public bool TryNext(out int slot)
     {
-        bool found = _next < _slots.Count;
-        slot = found ? _slots[_next] : 0;
-        _next = found ? _next + 1 : 0;
+        int place = Math.Min(_left, _slots.Count) - 1;
+        bool found = place >= 0;
+        slot = found ? _slots[place] : 0;
+        _left = found ? place : int.MaxValue;
         return found;
     }
 }

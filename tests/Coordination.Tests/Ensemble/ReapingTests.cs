@@ -64,7 +64,7 @@ public class ReapingTests
 
         ensemble.Pass(1_010);
         Assert.Equal(100, ensemble.Ensemble.ZnodeCount - before);
-        ensemble.Pass(2_000); // A round that was broken off is finished before the next begins.
+        ensemble.Pass(1_000);
         Assert.Equal(before, ensemble.Ensemble.ZnodeCount);
     }
 }

@@ -170,7 +170,8 @@ internal sealed class ServedSessions
     }
 
     /// <summary>
-    /// Serves the sessions that the tree has for this replica, and no other: each counts as heard now.
+    /// Serves the sessions that the tree has for this replica, and no other. A new attachment counts as heard now. The
+    /// silence of the others continues, or repeated snapshots would keep the session of a dead client for ever.
     /// </summary>
     public void RestoreAll()
     {
@@ -180,11 +181,16 @@ internal sealed class ServedSessions
                 _leaving.Remove(moved);
         }
 
-        foreach (SessionId id in _sessions.Keys.ToArray())
-            End(id, CloseReason.Disconnected);
+        foreach (ServedSession served in _sessions.Values.ToArray())
+        {
+            if (!_state.Tree.TryGetSession(served.Id, out SessionRecord? known)
+                || (known.Replica, known.Attach) != (_state.Options.Replica, served.Attach))
+                End(served.Id, CloseReason.Disconnected);
+        }
+
         foreach (SessionRecord session in _state.Tree.Sessions)
         {
-            if (session.Replica == _state.Options.Replica)
+            if (session.Replica == _state.Options.Replica && !_sessions.ContainsKey(session.Id))
                 Serve(new ServedSession(session.Id, session.TimeoutMs) { Attach = session.Attach });
         }
     }

@@ -160,8 +160,8 @@ public sealed class CutOffReplicaTests
         await world.StopAllAsync();
     });
 
-    [Fact]
-    public Task Repeated_outages_do_not_keep_the_session_of_a_dead_client() =>
+    [Theory, InlineData(0), InlineData(150)]
+    public Task Repeated_outages_do_not_keep_the_session_of_a_dead_client(int writes) =>
         Simulation.RunAsync(1, async simulation =>
     {
         var world = new MemberWorld(simulation);
@@ -174,14 +174,13 @@ public sealed class CutOffReplicaTests
         var sessions = new List<int>();
         for (int round = 0; round < 4; round++)
         {
-            world.CutOff(served);
-            await world.PassAsync(5_000);
-            world.Network.Heal();
+            await InterruptAsync(world, served, writes);
             await world.PassAsync(10_000);
             sessions.Add(world.Replicas[leader].Ensemble.SessionCount);
         }
 
         Assert.Equal([1, 1, 1, 0], sessions);
+        Assert.Equal(writes > 0, HasGotSnapshot(world, served));
         await world.StopAllAsync();
     });
 
@@ -248,8 +247,8 @@ public sealed class CutOffReplicaTests
         await world.StopAllAsync();
     });
 
-    [Fact]
-    public Task A_client_that_it_has_disconnected_has_a_whole_time_out_to_come_back() =>
+    [Theory, InlineData(0), InlineData(150)]
+    public Task A_client_that_it_has_disconnected_has_a_whole_time_out_to_come_back(int writes) =>
         Simulation.RunAsync(1, async simulation =>
     {
         var world = new MemberWorld(simulation);
@@ -259,14 +258,31 @@ public sealed class CutOffReplicaTests
         await using BareConnection idle = await ConnectAsync(simulation, world.TransportOf(served));
         await world.PassAsync(30_000);
 
-        world.CutOff(served);
-        await world.PassAsync(5_000);
-        world.Network.Heal();
+        await InterruptAsync(world, served, writes);
         await world.PassAsync(39_000);
 
+        Assert.Equal(writes > 0, HasGotSnapshot(world, served));
         Assert.Equal(1, world.Replicas[leader].Ensemble.SessionCount);
         await world.StopAllAsync();
     });
+
+    /// <summary>Cuts a follower off for 5 s, in which it misses a number of writes.</summary>
+    private static async Task InterruptAsync(MemberWorld world, byte follower, int writes)
+    {
+        world.CutOff(follower);
+        Task outage = world.PassAsync(5_000);
+        await using (CoordinationClient writer = await world.ConnectAsync("writer", world.Leader))
+        {
+            for (int i = 0; i < writes; i++)
+                await writer.SetAsync(ZPath.Root, "a"u8.ToArray());
+        }
+
+        await outage;
+        world.Network.Heal();
+    }
+
+    private static bool HasGotSnapshot(MemberWorld world, byte follower) =>
+        world.LogOf(follower).Lines.Any(static line => line.Id == EventIds.SnapshotReceived);
 
     private static async Task<BareConnection> ConnectAsync(Simulation simulation, ITransport transport)
     {

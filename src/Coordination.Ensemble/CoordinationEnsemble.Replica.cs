@@ -13,7 +13,7 @@ namespace Coordination.Ensemble;
 /// <summary>What a replica uses of its ensemble, in addition to handing it commands.</summary>
 public sealed partial class CoordinationEnsemble
 {
-    private const string ReadOnlyMode = "read-only";
+    internal const string ReadOnlyMode = "read-only";
 
     /// <summary>What ZooKeeper calls the server's state; null while no client is served.</summary>
     internal string? Mode => Look(state => state switch
@@ -61,6 +61,9 @@ public sealed partial class CoordinationEnsemble
     /// catch up. Commands are still applied. Sessions stand; their clients find another replica.
     /// </summary>
     internal void Suspend() => Change(static state => state.Suspend());
+
+    /// <summary>Ends the start of a replica. A slow start does not count as time without a quorum.</summary>
+    internal void BeginSeekingQuorum() => Change(static state => state.BeginSeekingQuorum());
 
     /// <summary>Like <see cref="Suspend"/>. Returns false if the exclusion is not free in time.</summary>
     internal bool TrySuspend(TimeSpan longestWait) => TryChange(longestWait, static state => state.Suspend());

@@ -133,7 +133,7 @@ internal sealed class ServingState
         set
         {
             if (value && !field)
-                _suspendedAt = Options.TimeProvider.GetTimestamp();
+                BeginSeekingQuorum();
             Volatile.Write(ref field, value);
         }
     }
@@ -144,6 +144,9 @@ internal sealed class ServingState
     /// </summary>
     public bool ServesReaders => IsSuspended && Options.ServesReadOnly && Tree.LastZxid != Tree.Begin
         && Options.TimeProvider.GetElapsedTime(_suspendedAt) >= PatienceOfReaders;
+
+    /// <summary>Begins the time after which <see cref="ServesReaders"/> may be true.</summary>
+    public void BeginSeekingQuorum() => _suspendedAt = Options.TimeProvider.GetTimestamp();
 
     /// <summary>
     /// Orders a command; true if it is applied already. False if its answer comes later, or never, as applying it has

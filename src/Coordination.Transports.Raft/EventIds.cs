@@ -58,4 +58,5 @@ internal static class EventIds
     public const int StartTakesLong = 5070;
     public const int NotAmongMembers = 5071;
     public const int SlowMessage = 5072;
+    public const int TickLowered = 5073;
 }

@@ -24,11 +24,15 @@ public sealed class RaftReplica : IAsyncDisposable
 {
     private readonly RunningReplica _running;
 
-    private RaftReplica(RunningReplica running, byte id)
+    private RaftReplica(RunningReplica running, RaftReplicaOptions options)
     {
         _running = running;
-        Transport = new ReplicaTransport(running.Ensemble) { IsReady = () => running.IsReady };
-        ReplicaMetrics.Add(running.Ensemble, id);
+        Transport = new ReplicaTransport(running.Ensemble)
+        {
+            IsReady = () => running.IsReady,
+            Origin = ConnectionOrigin.InProcess with { Proven = [.. options.LocalIdentities] },
+        };
+        ReplicaMetrics.Add(running, options.Replica);
     }
 
     /// <summary>Connects clients to this replica. Any number of clients may share it.</summary>
@@ -53,7 +57,8 @@ public sealed class RaftReplica : IAsyncDisposable
 
     /// <summary>
     /// Whether this replica has caught up, takes writes, and votes unless it is an observer. In a rolling update, wait
-    /// for it before you stop the next member. While the voters change, it is briefly false on all members.
+    /// for it before you stop the next member. While the voters change, it is briefly false on all members. It is also
+    /// false while the disk has not ended a write for 5 s.
     /// </summary>
     public bool IsReady => _running.IsReady;
 
@@ -69,7 +74,8 @@ public sealed class RaftReplica : IAsyncDisposable
         : [];
 
     /// <summary>
-    /// Opens the directory and starts serving clients. This takes one to two seconds per million znodes.
+    /// Opens the directory and starts serving clients. This takes one to two seconds per million znodes. A member also
+    /// waits if its <see cref="RaftReplicaOptions.Tick"/> was lowered.
     /// </summary>
     /// <param name="options">The replica's options. Do not change them afterwards.</param>
     /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">
@@ -103,7 +109,7 @@ public sealed class RaftReplica : IAsyncDisposable
             new TcpPeers(options, NullLogger.Instance).CheckOwnAddress();
         if (options.Peers.Count > 0)
             Rehearsal.Begin();
-        return new RaftReplica(RunningReplica.Start(options), options.Replica);
+        return new RaftReplica(RunningReplica.Start(options), options);
     }
 
     /// <summary>
@@ -279,6 +285,6 @@ public sealed class RaftReplica : IAsyncDisposable
     {
         await _running.HandOverAsync().ConfigureAwait(false);
         await _running.DisposeAsync().ConfigureAwait(false);
-        ReplicaMetrics.Remove(Ensemble);
+        ReplicaMetrics.Remove(_running);
     }
 }

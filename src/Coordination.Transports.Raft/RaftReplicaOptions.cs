@@ -77,7 +77,7 @@ public sealed class RaftReplicaOptions : EnsembleOptions
             faults.AddError("Directory is empty; it must name the directory for the replica's data.");
         if (Replica is 0 or > MostReplicas)
             faults.AddError($"Replica is {Replica}; it must be from 1 to {MostReplicas}.");
-        if (Tick < ShortestTick || Tick > LongestTick)
+        if (!IsTick(Tick))
             faults.AddError($"Tick is {Ms(Tick)} ms; it must be from {Ms(ShortestTick)} to {Ms(LongestTick)} ms.");
         foreach (RaftPeer peer in Peers.Where(peer => peer.Id == 0 || !PeerAddress.IsValid(peer.Address)))
             faults.AddError($"Peers has {peer.Id}={peer.Address}; each needs a number from 1, and host:port.");
@@ -88,8 +88,12 @@ public sealed class RaftReplicaOptions : EnsembleOptions
         // The binder of configurations silently skips what it cannot read. Each member would then be an ensemble.
         if (Peers.Count == 0 && (!string.IsNullOrEmpty(PeerSecret) || PeerTls is not null || FindAddress is not null))
             faults.AddError("Peers is empty, although PeerSecret, PeerTls or FindAddress is set for a cluster.");
+        if (Peers.Count == 0 && AllowUnauthenticatedPeers)
+            faults.AddError("Peers is empty, although AllowUnauthenticatedPeers is set for a cluster.");
         if (!string.IsNullOrEmpty(AcceptedPeerSecret) && string.IsNullOrEmpty(PeerSecret))
             faults.AddError("AcceptedPeerSecret is set without PeerSecret.");
+        foreach (AuthId id in LocalIdentities.Where(id => id is not { Scheme: "x509" or "sasl", Id.Length: > 0 }))
+            faults.AddError($"LocalIdentities has an entry of '{id.Scheme}'; each needs x509 or sasl, and an Id.");
         int voters = Peers.Count(peer => !peer.IsObserver);
         if (Peers.DistinctBy(peer => peer.Id).Count() != Peers.Count || voters > MemberChange.MostVoters)
             faults.AddError($"Peers names a number twice, or more than {MemberChange.MostVoters} members that vote.");
@@ -183,9 +187,15 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     public bool AllowUnauthenticatedPeers { get; set; }
 
     /// <summary>
+    /// The <c>x509</c> and <c>sasl</c> identities of the clients of <see cref="RaftReplica.Transport"/>.
+    /// A client that also connects over TCP should have the same ones there. Default: none.
+    /// </summary>
+    public IReadOnlyList<AuthId> LocalIdentities { get; set; } = [];
+
+    /// <summary>
     /// The interval between the leader's heartbeats, from 5 ms to 10 s. After 10 to 15 intervals without one, the other
-    /// members elect a new leader. All members need the same value, and refuse each other otherwise. Stop all of them
-    /// before you change it. Default: 50 ms.
+    /// members elect a new leader. All members need the same value, and refuse each other otherwise. After you have
+    /// lowered it, the start waits once for 50 times the difference. Default: 50 ms.
     /// </summary>
     public TimeSpan Tick { get; set; } = TimeSpan.FromMilliseconds(50);
 
@@ -207,4 +217,6 @@ public sealed class RaftReplicaOptions : EnsembleOptions
 
     /// <summary>The checks of a simulation; null in production.</summary>
     internal IReplicaObserver? Observer { get; set; }
+
+    internal static bool IsTick(TimeSpan tick) => tick >= ShortestTick && tick <= LongestTick;
 }

@@ -62,7 +62,7 @@ public sealed class SimulatedEnsemble
         _servers.Running.Count == Replicas.Count && _servers.Running.All(ensemble => ensemble.Mode is not null);
 
     /// <summary>Whether all processes serve clients that write.</summary>
-    internal bool TakesWrites => IsServing && _servers.Running.All(ensemble => ensemble.Mode != "read-only");
+    internal bool TakesWrites => IsServing && _servers.Running.All(ensemble => !ensemble.IsReadOnly);
 
     /// <inheritdoc cref="IServers.IsComplete" />
     internal bool IsComplete => _servers.IsComplete;

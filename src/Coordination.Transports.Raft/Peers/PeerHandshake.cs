@@ -145,8 +145,7 @@ internal static class PeerHandshake
         if (self.TickMs != 0 && other.TickMs != 0 && other.TickMs != self.TickMs)
         {
             throw new IOException($"replica {id} has a tick of {other.TickMs} ms, but replica "
-                + $"{self.Replica.ReplicaId} has {self.TickMs} ms, and all members need the same. Stop all of them "
-                + "before you change it, or a lock may get two holders");
+                + $"{self.Replica.ReplicaId} has {self.TickMs} ms, and all members need the same");
         }
     }
 

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
-using Coordination.Ensemble;
 
 namespace Coordination.Transports.Raft.Replicas;
 
@@ -16,11 +15,11 @@ internal static class ReplicaMetrics
     private static readonly Meter Meter = new(Name);
 
     // The tags of each replica. Weak, so that a replica that has failed and is forgotten does not stay in memory.
-    private static readonly ConditionalWeakTable<CoordinationEnsemble, KeyValuePair<string, object?>[]> Replicas = [];
+    private static readonly ConditionalWeakTable<RunningReplica, KeyValuePair<string, object?>[]> Replicas = [];
 
     static ReplicaMetrics()
     {
-        Gauge("serving", static replica => replica.TakesWrites ? 1 : 0, "1 if the replica takes writes, else 0.");
+        Gauge("serving", static replica => replica.IsServing ? 1 : 0, "1 if the replica takes writes, else 0.");
         Figure("term", "The Raft term. It rises with each election.");
         Figure("leader", "The number of the leader; 0 if the replica knows none.");
         Figure("commit", "The index of the last entry that the replica knows to be committed.");
@@ -34,10 +33,10 @@ internal static class ReplicaMetrics
         Figure("pending_syncs", "On the leader: the syncs that wait for an answer.");
     }
 
-    public static void Add(CoordinationEnsemble replica, int id) =>
-        Replicas.Add(replica, [new("coordination.ensemble", replica.Name), new("coordination.raft.replica", id)]);
+    public static void Add(RunningReplica replica, int id) => Replicas.Add(
+        replica, [new("coordination.ensemble", replica.Ensemble.Name), new("coordination.raft.replica", id)]);
 
-    public static void Remove(CoordinationEnsemble replica) => Replicas.Remove(replica);
+    public static void Remove(RunningReplica replica) => Replicas.Remove(replica);
 
     // The names that ZooKeeper does not have begin with "raft_" in mntr.
     private static void Figure(string name, string description)
@@ -45,16 +44,16 @@ internal static class ReplicaMetrics
         string[] inMntr = [name, $"raft_{name}"];
         Gauge(name, Find, description);
 
-        long? Find(CoordinationEnsemble replica) => replica.ReplicaFigures()
+        long? Find(RunningReplica replica) => replica.Ensemble.ReplicaFigures()
             .Where(figure => inMntr.Contains(figure.Key)).Select(static figure => (long?)figure.Value).FirstOrDefault();
     }
 
-    private static void Gauge(string name, Func<CoordinationEnsemble, long?> read, string description) =>
+    private static void Gauge(string name, Func<RunningReplica, long?> read, string description) =>
         Meter.CreateObservableGauge($"coordination.raft.{name}", () => Observe(read), unit: null, description);
 
-    private static IEnumerable<Measurement<long>> Observe(Func<CoordinationEnsemble, long?> read)
+    private static IEnumerable<Measurement<long>> Observe(Func<RunningReplica, long?> read)
     {
-        foreach ((CoordinationEnsemble replica, KeyValuePair<string, object?>[] tags) in Replicas)
+        foreach ((RunningReplica replica, KeyValuePair<string, object?>[] tags) in Replicas)
         {
             if (read(replica) is { } value)
                 yield return new Measurement<long>(value, tags);

@@ -11,6 +11,8 @@ internal sealed class ReplicaTransport(CoordinationEnsemble ensemble) : ITranspo
     /// <summary>See <see cref="RaftReplica.IsReady"/>.</summary>
     public Func<bool> IsReady { get; init; } = static () => true;
 
+    public ConnectionOrigin Origin { get; init; } = ConnectionOrigin.InProcess;
+
     public bool IsStarting
     {
         get
@@ -27,7 +29,7 @@ internal sealed class ReplicaTransport(CoordinationEnsemble ensemble) : ITranspo
 
     public bool HasFailed => ensemble.Failure is not null;
 
-    public ITransportConnection Open(IConnectionSink sink) => ensemble.Accept(sink, ConnectionOrigin.InProcess);
+    public ITransportConnection Open(IConnectionSink sink) => ensemble.Accept(sink, Origin);
 
     public override string ToString() => "the replica of this process";
 }

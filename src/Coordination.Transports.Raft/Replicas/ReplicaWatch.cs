@@ -39,6 +39,9 @@ internal sealed partial class ReplicaWatch(
     /// <summary>Whether entries waited for the disk at the last look.</summary>
     public bool WaitsForDisk => _awaitedAfter >= 0;
 
+    /// <summary>Whether the disk has not ended a write for so long that a warning was logged.</summary>
+    public bool DiskHangs => _unsynced >= SlowDisk;
+
     /// <summary>Logs a change of the leader, unless it repeats itself. Call it on the applier's thread.</summary>
     public void OnLed(ApplierMessage.Led led)
     {

@@ -16,7 +16,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
 {
     // A replica may serve for one patience after its leader has confirmed it. The leader, perhaps an earlier one,
     // may itself have been confirmed one patience before. The rest is a margin.
-    private const int TicksOfSilence = 2 * Standing.PatienceTicks + Standing.PatienceTicks / 2;
+    public const int TicksOfSilence = 2 * Standing.PatienceTicks + Standing.PatienceTicks / 2;
 
     // Together they are the 10 s within which a replica ends.
     private static readonly TimeSpan LongestHandOver = TimeSpan.FromSeconds(4);
@@ -77,8 +77,11 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     /// <summary>The members, as far as this replica knows them; null without a cluster.</summary>
     public Membership? Members => _roster?.Settled;
 
+    /// <summary>Whether the replica takes writes, and its disk stores them.</summary>
+    public bool IsServing => Ensemble.TakesWrites && _parts is { Watch.DiskHangs: false };
+
     /// <inheritdoc cref="RaftReplica.IsReady" />
-    public bool IsReady => Ensemble.TakesWrites
+    public bool IsReady => IsServing
         && Members is { IsJoint: false } members && members.TryFind(_options.Replica, out Member self)
         && self.Roles != MemberRoles.Joining;
 
@@ -97,7 +100,10 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         IPeers peers = options.Peers.Count == 0
             ? new NoPeers()
             : new TcpPeers(options, SteadyLogger.Apart<RaftReplica>(options.LoggerFactory));
-        RunningReplica replica = Begin(options, new DiskStorage(options.Directory), storage, peers);
+        var disk = new DiskStorage(options.Directory);
+        RunningReplica replica = Begin(
+            options, disk, storage, peers,
+            whenChecked: () => WaitingThread.Wait(() => TickChange.PassAsync(disk, options)));
         if (replica.IsAlone)
             replica._standing.Wait();
         if (replica._failure is not { } failure)
@@ -107,8 +113,9 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     }
 
     /// <summary>Starts a replica from the data on the disk. It serves clients when that is applied.</summary>
+    /// <remarks><paramref name="whenChecked"/> runs after the directory is read, before any member is heard.</remarks>
     public static RunningReplica Begin(
-        RaftReplicaOptions options, IStorage disk, StorageOptions storage, IPeers peers)
+        RaftReplicaOptions options, IStorage disk, StorageOptions storage, IPeers peers, Action? whenChecked = null)
     {
         DataDirectory directory = DataDirectory.Open(disk, options.Replica, storage);
         RunningReplica? replica = null;
@@ -119,7 +126,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             if (options.RefuseDamagedSnapshot)
                 SnapshotCheck.RequireOlderWhole(directory.Snapshots);
             replica = new RunningReplica(options, directory, peers, storage.Random);
-            replica.Begin(newest);
+            replica.Begin(newest, whenChecked);
             return replica;
         }
         catch
@@ -181,7 +188,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             await _notice.WaitAsync().ConfigureAwait(false); // The process may end next.
     }
 
-    private void Begin(NewestSnapshot? newest)
+    private void Begin(NewestSnapshot? newest, Action? whenChecked)
     {
         ReplicaIdentity own = _directory.Identity;
         RecoveredLog? recovered = null;
@@ -198,6 +205,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             _tree = FoundingTree.Load(_directory.Storage);
         }
 
+        whenChecked?.Invoke();
+        Ensemble.BeginSeekingQuorum();
         _peers.Start(_switch, () => _directory.Identity); // Last: a damaged directory throws before.
         _discovery = PeerDiscovery.Start(_options, _peers);
         if (_parts is not null)

@@ -10,7 +10,7 @@ internal static partial class StartWatch
             EventIds.StartTakesLong,
             LogLevel.Information,
             "The replica in {Directory} has been starting for {Seconds} s. It has much data to read, or it waits for "
-            + "its disk or for DNS.")]
+            + "its disk or for DNS, or its tick was lowered.")]
         public static partial void TakesLong(ILogger logger, string directory, long seconds);
     }
 }

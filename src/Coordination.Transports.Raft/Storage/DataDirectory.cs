@@ -4,12 +4,11 @@ namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>
 /// The directory of one replica, locked until it is disposed. It has the files <c>replica</c> (the identity),
-/// <c>lock</c> and <c>mark</c>, and the directories <c>log/</c> and <c>snap/</c>.
+/// <c>lock</c>, <c>mark</c> and <c>tick</c>, and the directories <c>log/</c> and <c>snap/</c>.
 /// </summary>
 internal sealed class DataDirectory : IDisposable
 {
     private const string IdentityName = "replica";
-    private const string NewIdentityName = "replica.tmp";
     private const int MostIdentityBytes = 4096;
 
     private readonly IDisposable _lock;
@@ -181,14 +180,7 @@ internal sealed class DataDirectory : IDisposable
 
     private void WriteIdentity(ReplicaIdentity identity)
     {
-        using (IStorageFile file = Storage.Create(NewIdentityName))
-        {
-            file.Write(0, identity.ToBytes());
-            file.Sync();
-        }
-
-        Storage.Rename(NewIdentityName, IdentityName);
-        Storage.SyncDirectory("");
+        Storage.Replace(IdentityName, identity.ToBytes());
         Identity = identity;
     }
 }

@@ -17,6 +17,20 @@ public sealed class ReadOnlyTests
     }
 
     [Fact]
+    public void A_slow_start_does_not_count_as_time_without_a_quorum()
+    {
+        _ensemble.Connect();
+        _ensemble.Ensemble.Suspend();
+        _ensemble.Pass(5_000);
+
+        _ensemble.Ensemble.BeginSeekingQuorum();
+
+        Assert.False(_ensemble.Ensemble.IsReadOnly);
+        _ensemble.Pass(2_000);
+        Assert.True(_ensemble.Ensemble.IsReadOnly);
+    }
+
+    [Fact]
     public void Who_accepts_it_may_read_and_watch_and_nothing_else()
     {
         _ensemble.Pass(2_000);

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
+using Coordination.Ensemble;
 using Coordination.Protocol;
 
 namespace Coordination.Transports.Tcp.Server.FourLetterWords;
@@ -24,7 +25,7 @@ internal static class FourLetterWord
     {
         ["ruok"] = static _ => "imok",
         [ReadOnlyWord] = static server =>
-            server.Ensemble.Mode switch { null => "null", "read-only" => "ro", _ => "rw" },
+            server.Ensemble.Mode switch { null => "null", CoordinationEnsemble.ReadOnlyMode => "ro", _ => "rw" },
         ["srvr"] = ServerReports.Server,
         ["stat"] = ServerReports.Stat,
         ["mntr"] = MonitorReport.Make,

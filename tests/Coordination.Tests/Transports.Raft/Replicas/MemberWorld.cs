@@ -27,8 +27,8 @@ internal sealed class MemberWorld(Simulation simulation)
     /// <inheritdoc cref="ReplicaUnderTest.AllowsReconfiguration" />
     public bool AllowsReconfiguration { get; init; }
 
-    /// <summary>See <see cref="RaftReplicaOptions.Tick"/>.</summary>
-    public TimeSpan Tick { get; init; } = new RaftReplicaOptions().Tick;
+    /// <summary>See <see cref="RaftReplicaOptions.Tick"/>. It counts from a replica's next start on.</summary>
+    public TimeSpan Tick { get; set; } = new RaftReplicaOptions().Tick;
 
     /// <inheritdoc cref="ReplicaUnderTest.EntriesPerDigest" />
     public int EntriesPerDigest { get; init; } = 16;
@@ -93,7 +93,6 @@ internal sealed class MemberWorld(Simulation simulation)
             machine = new ReplicaUnderTest(simulation, id, ClockOf?.Invoke(id), ++_lives)
             {
                 AllowsReconfiguration = AllowsReconfiguration,
-                Tick = Tick,
                 EntriesPerDigest = EntriesPerDigest,
             };
             _machines.Add(id, machine);
@@ -105,6 +104,7 @@ internal sealed class MemberWorld(Simulation simulation)
         machine.Configure = options =>
         {
             options.FindPeers = Registry is { } registry ? token => registry(id, token) : null;
+            options.Tick = Tick;
             options.FounderCount = FounderCount;
             options.FixedPeers = FixedPeers;
             options.AutoJoin = AutoJoin;

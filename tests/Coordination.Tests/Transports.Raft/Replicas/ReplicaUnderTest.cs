@@ -40,9 +40,6 @@ internal sealed class ReplicaUnderTest(Simulation simulation, byte id = 1, TimeP
     /// <summary>Whether clients may change members, if they are <see cref="Credential.Super"/>.</summary>
     public bool AllowsReconfiguration { get; init; }
 
-    /// <summary>See <see cref="RaftReplicaOptions.Tick"/>.</summary>
-    public TimeSpan Tick { get; init; } = new RaftReplicaOptions().Tick;
-
     /// <summary>What its version has.</summary>
     public byte FeatureLevel { get; set; } = FeatureLevels.Newest;
 
@@ -73,7 +70,6 @@ internal sealed class ReplicaUnderTest(Simulation simulation, byte id = 1, TimeP
             Replica = id,
             Peers = members ?? [],
             FeatureLevel = FeatureLevel,
-            Tick = Tick,
             AppliesOn = AppliesOn,
             AllowReconfiguration = AllowsReconfiguration,
             SuperDigest = Credential.Super.Id.Id,

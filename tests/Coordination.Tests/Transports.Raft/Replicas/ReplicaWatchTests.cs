@@ -80,7 +80,10 @@ public sealed class ReplicaWatchTests
         Assert.Equal(warnings, Said(world.Log, EventIds.DiskHangs).Length);
         Assert.All(Said(world.Log, EventIds.DiskHangs), line =>
             Assert.StartsWith("Replica 1 has waited 5 s for its disk to write and sync entry ", line));
+        Assert.Equal(warnings == 0, replica.IsReady);
         await writing;
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+        Assert.True(replica.IsReady);
     });
 
     private static string[] Said(RecordingLogger log, int id) =>

@@ -1,11 +1,7 @@
 using System.Runtime.ExceptionServices;
-using Coordination.Internal;
-using Coordination.Recipes.Internal;
 using Coordination.Recipes.Pooling.Accounts;
 using Coordination.Recipes.Pooling.Records;
 using Coordination.Recipes.Snapshots;
-using Coordination.Recipes.WaitingLine;
-using Coordination.Requests;
 
 namespace Coordination.Recipes.Pooling.Claiming;
 
@@ -168,19 +164,13 @@ internal sealed class PoolFollower : IAsyncDisposable
 
     private async ValueTask ReadAsync(ZPath[] paths)
     {
-        IRequest[] reads = [.. paths.Select(static path => (IRequest)new GetDataRequest(path))];
-        IReadOnlyList<OperationResult> results = await RepeatedCall.UntilAnsweredAsync(
-            _client, token => _client.ReadInPartsAsync(reads, options: null, token), PassingRefusal.IsOfLook,
-            _stop.Token).ConfigureAwait(false);
-        for (int i = 0; i < paths.Length; i++)
+        ZNode?[] znodes = await PoolReads.AllAsync(_client, paths, _stop.Token).ConfigureAwait(false);
+        foreach ((ZPath path, ZNode? znode) in paths.Zip(znodes))
         {
-            if (results[i].Code is not (ErrorCode.Ok or ErrorCode.NoNode))
-                throw CoordinationException.For(results[i].Code, paths[i]); // A sum without it would be too small.
-            var body = results[i].Body as GetDataResponse;
-            if (paths[i] != _book.Paths.Slices)
-                _book.Take(paths[i], body is null ? null : new ZNode(paths[i], body));
-            else if (body is not null)
-                await _owners.CheckAsync(body.Stat, _told, _stop.Token).ConfigureAwait(false);
+            if (path != _book.Paths.Slices)
+                _book.Take(path, znode);
+            else if (znode is { } parent)
+                await _owners.CheckAsync(parent.Stat, _told, _stop.Token).ConfigureAwait(false);
         }
     }
 }

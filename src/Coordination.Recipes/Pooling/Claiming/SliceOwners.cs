@@ -1,7 +1,5 @@
-using Coordination.Internal;
 using Coordination.Recipes.Internal;
 using Coordination.Recipes.WaitingLine;
-using Coordination.Requests;
 
 namespace Coordination.Recipes.Pooling.Claiming;
 
@@ -28,36 +26,21 @@ internal sealed class SliceOwners(ICoordinationClient client, ZPath parent)
     /// <exception cref="RequestRejectedException">The client cannot read the znode of a process.</exception>
     public async ValueTask CheckAsync(Stat ofParent, Zxid told, CancellationToken stop)
     {
-        if (ofParent.NumChildren > _readable.Count || ofParent.Pzxid > told)
-        {
-            await RepeatedCall.UntilAnsweredAsync(client, TryReadOthersAsync, PassingRefusal.IsOfLook, stop)
-                .ConfigureAwait(false);
-        }
-    }
-
-    // False if there are no others. Usually their events are only on their way.
-    private async ValueTask<bool> TryReadOthersAsync(CancellationToken stop)
-    {
+        if (ofParent.NumChildren <= _readable.Count && ofParent.Pzxid <= told)
+            return;
         try
         {
-            ZChildren all = await client.GetChildrenAsync(parent, options: null, stop).ConfigureAwait(false);
-            IRequest[] reads =
-                [.. all.Names.Select(name => parent / name).Except(_readable).Select(path => new GetDataRequest(path))];
-            if (reads.Length == 0)
-                return false;
-            IReadOnlyList<OperationResult> results =
-                await client.ReadInPartsAsync(reads, options: null, stop).ConfigureAwait(false);
-            for (int i = 0; i < reads.Length; i++)
-            {
-                if (results[i].Code == ErrorCode.NoAuth)
-                    throw CoordinationException.For(ErrorCode.NoAuth, ((GetDataRequest)reads[i]).Path);
-            }
-
-            return true;
+            // Usually the events of the others are only on their way.
+            ZChildren all = await RepeatedCall.UntilAnsweredAsync(
+                client, token => client.GetChildrenAsync(parent, options: null, token), PassingRefusal.IsOfLook, stop)
+                .ConfigureAwait(false);
+            ZPath[] others = [.. all.Names.Select(name => parent / name).Except(_readable)];
+            if (others.Length > 0)
+                await PoolReads.AllAsync(client, others, stop).ConfigureAwait(false);
         }
         catch (RequestRejectedException gone) when (gone.Code == ErrorCode.NoNode)
         {
-            return false;
+            // No process has slices any more.
         }
     }
 }

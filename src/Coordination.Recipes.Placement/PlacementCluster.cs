@@ -52,7 +52,8 @@ public sealed class PlacementCluster
     /// </exception>
     /// <exception cref="RequestRejectedException">The client has no right to create the znodes.</exception>
     /// <exception cref="OutcomeUnknownException">
-    /// Ten connections broke at the write. The <c>jute.maxbuffer</c> of a server may be less than the map.
+    /// Ten connections broke at the write. The <c>jute.maxbuffer</c> of a server may be less than the map. Also thrown
+    /// if a request is refused after a lost answer.
     /// </exception>
     public async ValueTask<bool> CreateAsync(PlacementMap map, CancellationToken cancellationToken = default)
     {
@@ -115,7 +116,8 @@ public sealed class PlacementCluster
     /// <exception cref="OutcomeUnknownException">
     /// The answer was lost, and more than <see cref="PlacementLimits.RememberedChanges"/> changes came since. After a
     /// lost answer alone the call finds out by itself whether the change was made. Also thrown if ten connections broke
-    /// at the write. The <c>jute.maxbuffer</c> of a server may be less than the map.
+    /// at the write. The <c>jute.maxbuffer</c> of a server may be less than the map. Also thrown if a request is
+    /// refused after a lost answer.
     /// </exception>
     /// <exception cref="ArgumentException">
     /// The map takes more than <see cref="PlacementLimits.MaxEncodedBytes"/>.

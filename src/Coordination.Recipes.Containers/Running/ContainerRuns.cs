@@ -54,6 +54,7 @@ public sealed class ContainerRuns
     /// <exception cref="InvalidOperationException">The present request of that name belongs to a claim with a greater
     /// fencing token.</exception>
     /// <exception cref="RequestRejectedException">This process has no right to ask.</exception>
+    /// <exception cref="OutcomeUnknownException">The ensemble may have the request.</exception>
     public ValueTask<Zxid> RequestAsync(
         string host, ContainerRequest request, CancellationToken cancellationToken = default)
     {
@@ -63,7 +64,7 @@ public sealed class ContainerRuns
             throw new ArgumentException(fault, nameof(request));
         ZPath path = _paths.Requests(host) / request.Name;
         byte[] data = RunCodec.Write(request);
-        return RepeatedCall.UntilAnsweredAsync(
+        return RepeatedCall.WriteAsync(
             _client, token => WriteAsync(path, data, request, token), PassingRefusal.Is, cancellationToken);
     }
 
@@ -75,6 +76,8 @@ public sealed class ContainerRuns
     /// <param name="name">The name of the container.</param>
     /// <param name="cancellationToken">Ends the wait, not the removal.</param>
     /// <exception cref="RequestRejectedException">This process has no right to take the request back.</exception>
+    /// <exception cref="OutcomeUnknownException">The request may be taken back, but a later step was refused.
+    /// </exception>
     public async ValueTask RemoveAsync(string host, string name, CancellationToken cancellationToken = default)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(host);
@@ -94,13 +97,15 @@ public sealed class ContainerRuns
     /// <exception cref="InvalidOperationException">The present request of that name belongs to a claim with a greater
     /// fencing token. It stays.</exception>
     /// <exception cref="RequestRejectedException">This process has no right to take the request back.</exception>
+    /// <exception cref="OutcomeUnknownException">The request may be taken back, but a later step was refused.
+    /// </exception>
     public async ValueTask RemoveClaimedAsync(
         string host, string name, long fencingToken, CancellationToken cancellationToken = default)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(host);
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
         ZPath path = _paths.Requests(host) / name;
-        await RepeatedCall.UntilAnsweredAsync(
+        await RepeatedCall.WriteAsync(
             _client, token => DeleteClaimedAsync(path, fencingToken, token), PassingRefusal.Is, cancellationToken)
             .ConfigureAwait(false);
         await WaitUntilRemovedAsync(host, name, cancellationToken).ConfigureAwait(false);
@@ -122,6 +127,10 @@ public sealed class ContainerRuns
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
         ContainerRunState? seen = null;
         using IDisposable waiting = ReportWait(host, $"the container '{name}' to settle", () => seen);
+        // A server without a quorum may not know the request.
+        await RepeatedCall.UntilAnsweredAsync(
+            _client, token => _client.SyncAsync(Path, options: null, token), PassingRefusal.Is, cancellationToken)
+            .ConfigureAwait(false);
         await foreach (ContainerRunView view in WatchAsync(_paths.Host(host), cancellationToken).ConfigureAwait(false))
         {
             ContainerRun? run = view.Find(host, name);
@@ -154,6 +163,18 @@ public sealed class ContainerRuns
         WatchAsync(Path, cancellationToken);
 
     private async ValueTask WaitUntilRemovedAsync(string host, string name, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await FollowRemovalAsync(host, name, cancellationToken).ConfigureAwait(false);
+        }
+        catch (RequestRejectedException late)
+        {
+            throw LateRefusal.Of(late);
+        }
+    }
+
+    private async ValueTask FollowRemovalAsync(string host, string name, CancellationToken cancellationToken)
     {
         ContainerRunState? seen = null;
         using IDisposable waiting = ReportWait(host, $"the container '{name}' to be removed", () => seen);
@@ -257,7 +278,7 @@ public sealed class ContainerRuns
     }
 
     private ValueTask<bool> DeleteAsync(ZPath path, CancellationToken cancellationToken) =>
-        RepeatedCall.UntilAnsweredAsync(
+        RepeatedCall.WriteAsync(
             _client, token => _client.DeleteRecursiveAsync(path, options: null, token), PassingRefusal.Is,
             cancellationToken);
 }

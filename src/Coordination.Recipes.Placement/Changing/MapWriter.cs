@@ -23,8 +23,8 @@ internal sealed class MapWriter(ICoordinationClient client, PlacementPaths paths
     /// <see cref="ErrorCode.BadVersion"/>: the map has changed since, and this call changed nothing.
     /// </exception>
     /// <exception cref="OutcomeUnknownException">
-    /// An answer was lost, and the map no longer remembers this change, as too many came since. Or the write breaks
-    /// every connection.
+    /// An answer was lost, and the map no longer remembers this change, or a later request was refused. Or the
+    /// write breaks every connection.
     /// </exception>
     public async ValueTask<int> ReplaceAsync(PlacementMap map, int version, CancellationToken cancellationToken)
     {
@@ -53,6 +53,10 @@ internal sealed class MapWriter(ICoordinationClient client, PlacementPaths paths
             {
                 await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
             }
+            catch (RequestRejectedException late) when (mayBeDone && late.Code != ErrorCode.BadVersion)
+            {
+                throw LateRefusal.Of(late);
+            }
             catch (Exception lost) when (lost is OutcomeUnknownException or SessionExpiredException)
             {
                 mayBeDone |= lost is not SessionExpiredException { MayHaveHappened: false };
@@ -65,7 +69,7 @@ internal sealed class MapWriter(ICoordinationClient client, PlacementPaths paths
 
     /// <summary>Creates the map if there is none.</summary>
     /// <returns>Whether this call has created it.</returns>
-    /// <exception cref="OutcomeUnknownException">The write breaks every connection.</exception>
+    /// <exception cref="OutcomeUnknownException">As for <see cref="ReplaceAsync"/>.</exception>
     public async ValueTask<bool> CreateAsync(PlacementMap map, CancellationToken cancellationToken)
     {
         PlacementMap.ChangeId change = NextChange();
@@ -87,6 +91,10 @@ internal sealed class MapWriter(ICoordinationClient client, PlacementPaths paths
             {
                 await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
             }
+            catch (RequestRejectedException late) when (mayBeDone)
+            {
+                throw LateRefusal.Of(late);
+            }
             catch (Exception lost) when (lost is OutcomeUnknownException or SessionExpiredException)
             {
                 mayBeDone |= lost is not SessionExpiredException { MayHaveHappened: false };
@@ -100,12 +108,19 @@ internal sealed class MapWriter(ICoordinationClient client, PlacementPaths paths
     private async ValueTask<bool> IsRememberedAsync(
         PlacementMap.ChangeId change, int version, CancellationToken cancellationToken)
     {
-        ZNode znode = await RepeatedCall.UntilAnsweredAsync(
-            client,
-            token => client.GetAsync(
-                paths.Map, new ReadOptions { Consistency = ReadConsistency.Linearizable }, token),
-            PassingRefusal.Is,
-            cancellationToken).ConfigureAwait(false);
+        var newest = new ReadOptions { Consistency = ReadConsistency.Linearizable };
+        ZNode znode;
+        try
+        {
+            znode = await RepeatedCall.UntilAnsweredAsync(
+                client, token => client.GetAsync(paths.Map, newest, token), PassingRefusal.Is, cancellationToken)
+                .ConfigureAwait(false);
+        }
+        catch (RequestRejectedException late)
+        {
+            throw LateRefusal.Of(late);
+        }
+
         PlacementMap now = PlacementMapCodec.Decode(znode.Data.Span);
         if (now.Changes.Contains(change))
             return true;

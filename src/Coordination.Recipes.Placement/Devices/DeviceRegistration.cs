@@ -64,6 +64,7 @@ public sealed class DeviceRegistration : IAsyncDisposable
     /// <exception cref="ArgumentException">The id is another one, or a value is out of range.</exception>
     /// <exception cref="RequestRejectedException">The client has no right to write the record. The description stays as
     /// it was.</exception>
+    /// <exception cref="OutcomeUnknownException">The description may have been written.</exception>
     public async ValueTask UpdateAsync(DeviceDescription device, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(device);
@@ -79,11 +80,12 @@ public sealed class DeviceRegistration : IAsyncDisposable
         Description = device;
         try
         {
-            await RepeatedCall.UntilAnsweredAsync(
+            await RepeatedCall.WriteAsync(
                 _client, token => _client.SetAsync(_paths.DeviceOf(device.Id), record, -1, null, token),
                 PassingRefusal.Is, cancellationToken).ConfigureAwait(false);
         }
-        catch (RequestRejectedException)
+        catch (CoordinationException failure) when (
+            failure is RequestRejectedException or { InnerException: RequestRejectedException })
         {
             Description = before; // The next registration must not use a description that was refused.
             throw;

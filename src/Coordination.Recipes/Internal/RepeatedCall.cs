@@ -65,4 +65,35 @@ internal static class RepeatedCall
             }
         }
     }
+
+    /// <summary>As <see cref="UntilAnsweredAsync"/>, for a write with a caller who asks whether it happened.</summary>
+    /// <exception cref="OutcomeUnknownException">An answer was lost, and a later attempt was refused.</exception>
+    public static async ValueTask<T> WriteAsync<T>(
+        ICoordinationClient client, Func<CancellationToken, ValueTask<T>> write,
+        Func<RequestRejectedException, bool> passes, CancellationToken cancellationToken)
+    {
+        bool mayBeDone = false;
+        try
+        {
+            return await UntilAnsweredAsync(client, AttemptAsync, passes, cancellationToken).ConfigureAwait(false);
+        }
+        catch (RequestRejectedException late) when (mayBeDone)
+        {
+            throw LateRefusal.Of(late);
+        }
+
+        async ValueTask<T> AttemptAsync(CancellationToken token)
+        {
+            try
+            {
+                return await write(token).ConfigureAwait(false);
+            }
+            catch (Exception lost) when (
+                lost is OutcomeUnknownException or SessionExpiredException { MayHaveHappened: true })
+            {
+                mayBeDone = true;
+                throw;
+            }
+        }
+    }
 }

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Coordination.Internal;
 using Coordination.Recipes.Caching;
 using Coordination.Recipes.Diagnostics;
+using Coordination.Recipes.Internal;
 using Coordination.Recipes.KeptEphemerals;
 using Coordination.Recipes.Pooling.Claiming;
 using Coordination.Recipes.Pooling.History;
@@ -74,6 +75,7 @@ public sealed class ResourcePool : IAsyncDisposable
     /// <param name="host">The name of the host. It need not be there.</param>
     /// <param name="cancellationToken">Ends the waiting. The host stays out of service.</param>
     /// <exception cref="ArgumentException">The name is no valid name of a host.</exception>
+    /// <exception cref="OutcomeUnknownException">A step was refused, but the change may have happened.</exception>
     public async ValueTask DrainAsync(string host, CancellationToken cancellationToken = default)
     {
         PoolPaths.Checked(host, nameof(host));
@@ -81,18 +83,26 @@ public sealed class ResourcePool : IAsyncDisposable
         var left = new LeftSlices(host);
         using IDisposable waiting = ReportWait(
             $"the slices on '{host}' to end", () => left.Count == 0 ? null : $"{left.Count} are left");
-        await foreach (PoolView view in WatchAsync(cancellationToken).ConfigureAwait(false))
+        try
         {
-            left.Take(view);
-            if (left.Count == 0)
-                return;
-            if (left.HasKept)
-                _candidate.Stand(); // If the process of a kept slice has ended, only an allocator ends the slice.
+            await foreach (PoolView view in WatchAsync(cancellationToken).ConfigureAwait(false))
+            {
+                left.Take(view);
+                if (left.Count == 0)
+                    return;
+                if (left.HasKept)
+                    _candidate.Stand(); // If the process of a kept slice has ended, only an allocator ends the slice.
+            }
+        }
+        catch (RequestRejectedException late)
+        {
+            throw LateRefusal.Of(late);
         }
     }
 
     /// <summary>Puts a host back into service after <see cref="DrainAsync"/>.</summary>
     /// <exception cref="ArgumentException">The name is no valid name of a host.</exception>
+    /// <exception cref="OutcomeUnknownException">A step was refused, but the change may have happened.</exception>
     public ValueTask ReopenAsync(string host, CancellationToken cancellationToken = default)
     {
         PoolPaths.Checked(host, nameof(host));
@@ -105,6 +115,7 @@ public sealed class ResourcePool : IAsyncDisposable
     /// </summary>
     /// <exception cref="ArgumentException">A value is out of range.</exception>
     /// <exception cref="RequestRejectedException">The client has no right to change tenants.</exception>
+    /// <exception cref="OutcomeUnknownException">A step was refused, but the change may have happened.</exception>
     public ValueTask SetTenantAsync(PoolTenant tenant, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(tenant);
@@ -116,6 +127,7 @@ public sealed class ResourcePool : IAsyncDisposable
     /// Removes a tenant. It gets no more slices. Those that it has stay, and count against no quota.
     /// </summary>
     /// <exception cref="ArgumentException">The name is no valid name of a tenant.</exception>
+    /// <exception cref="OutcomeUnknownException">A step was refused, but the change may have happened.</exception>
     public ValueTask RemoveTenantAsync(string tenant, CancellationToken cancellationToken = default)
     {
         PoolPaths.Checked(tenant, nameof(tenant));
@@ -159,6 +171,7 @@ public sealed class ResourcePool : IAsyncDisposable
     }
 
     /// <summary>Returns the hosts, tenants and slices of the pool as they are at this moment.</summary>
+    /// <remarks>The view may be old while the client is <see cref="ConnectionState.ConnectedReadOnly"/>.</remarks>
     public async ValueTask<PoolView> GetViewAsync(CancellationToken cancellationToken = default) =>
         new(_paths, await ReadAsync(cancellationToken).ConfigureAwait(false));
 

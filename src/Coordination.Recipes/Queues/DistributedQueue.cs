@@ -93,10 +93,17 @@ public sealed class DistributedQueue
             return;
         batch.IsInLine = true;
         var rule = new RoomRule(_line, _putters, batch, () => TryPutAsync(batch, cancellationToken));
-        Contender? place = await new TurnWaiter(_line, rule, _waits.ForRoom)
-            .AcquireAsync(() => NextPrefix(RoomRule.Label), _options.Id, waits: true, cancellationToken)
-            .ConfigureAwait(false);
-        _line.Abandon(place!); // Not null: a call that waits gets its turn in the end, or is cancelled.
+        try
+        {
+            Contender? place = await new TurnWaiter(_line, rule, _waits.ForRoom)
+                .AcquireAsync(() => NextPrefix(RoomRule.Label), _options.Id, waits: true, cancellationToken)
+                .ConfigureAwait(false);
+            _line.Abandon(place!); // Not null: a call that waits gets its turn in the end, or is cancelled.
+        }
+        catch (CoordinationException) when (rule.IsPut)
+        {
+            // The place was lost with its session, and the call needs no new one.
+        }
     }
 
     /// <summary>Puts an item if there is room. Otherwise it does nothing and returns false.</summary>

@@ -77,9 +77,14 @@ internal sealed class ItemCompletion(
             {
                 return false;
             }
-            catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
+            catch (RequestRejectedException busy) when (
+                mayBeDone ? PassingRefusal.Is(busy) : PassingRefusal.IsOfLook(busy))
             {
                 await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
+            }
+            catch (RequestRejectedException late) when (mayBeDone)
+            {
+                throw LateRefusal.Of(late);
             }
             catch (OutcomeUnknownException unknown)
             {
@@ -114,8 +119,17 @@ internal sealed class ItemCompletion(
         }
     }
 
-    private async ValueTask<bool> IsGoneAsync(CancellationToken cancellationToken) =>
-        await RepeatedCall.UntilAnsweredAsync(
-            client, token => client.ExistsAsync(item, options: null, token), PassingRefusal.IsOfLook,
-            cancellationToken).ConfigureAwait(false) is null;
+    private async ValueTask<bool> IsGoneAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await RepeatedCall.UntilAnsweredAsync(
+                client, token => client.ExistsAsync(item, options: null, token), PassingRefusal.Is, cancellationToken)
+                .ConfigureAwait(false) is null;
+        }
+        catch (RequestRejectedException late)
+        {
+            throw LateRefusal.Of(late);
+        }
+    }
 }

@@ -61,7 +61,7 @@ internal sealed class ItemDeferral(ItemClaim claim, AtomicCounter counter, TimeS
             {
                 break; // The item goes back with its session.
             }
-            catch (Exception refused) when (refused is RequestRejectedException or InvalidOperationException)
+            catch (Exception refused) when (refused is CoordinationException or InvalidOperationException)
             {
                 Hold(); // A right is missing, or a person has written what is no number into the queue's znode.
             }

@@ -58,6 +58,7 @@ public sealed class QueueItem : ILease, IGuardingLease
     /// </returns>
     /// <exception cref="OperationCanceledException">The token was cancelled. The item may be completed, or may still
     /// be.</exception>
+    /// <exception cref="OutcomeUnknownException">An answer was lost, and a later request was refused.</exception>
     /// <exception cref="ObjectDisposedException">The client was disposed.</exception>
     public async ValueTask<bool> CompleteAsync(CancellationToken cancellationToken = default)
     {

@@ -20,14 +20,15 @@ internal sealed class RoomRule(ContenderLine line, HeadOfLine head, PutBatch bat
     // The first two may have many items to put: only an empty queue surely has room for them.
     private const string AnyPut = "put";
 
-    private bool _isPut;
+    /// <summary>Whether the items are in the queue.</summary>
+    public bool IsPut { get; private set; }
 
     public bool GrantsPlace => false;
 
     public async ValueTask<Turn?> LookAsync(
         Contender mine, WatchSet watches, CancellationToken cancellationToken)
     {
-        if (_isPut)
+        if (IsPut)
             return Turn.Granted; // The place was lost after the items were put.
         if (await line.ChildrenAsync(mine, cancellationToken).ConfigureAwait(false) is not { } all)
             return Turn.Gone;
@@ -51,8 +52,8 @@ internal sealed class RoomRule(ContenderLine line, HeadOfLine head, PutBatch bat
 
         if (await head.HoldsBackAsync(children, mine, watches, cancellationToken).ConfigureAwait(false))
             return Turn.Waits;
-        _isPut = await put().ConfigureAwait(false);
-        if (_isPut)
+        IsPut = await put().ConfigureAwait(false);
+        if (IsPut)
             return Turn.Granted;
         head.Miss(mine);
         return null;

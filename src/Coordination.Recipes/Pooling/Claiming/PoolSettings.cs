@@ -15,7 +15,7 @@ internal static class PoolSettings
         ICoordinationClient client, PoolPaths paths, PoolTenant tenant, CancellationToken cancellationToken)
     {
         ZPath growth = paths.Tenant(tenant.Name);
-        await RepeatedCall.UntilAnsweredAsync(
+        await RepeatedCall.WriteAsync(
             client,
             async token =>
             {
@@ -44,21 +44,21 @@ internal static class PoolSettings
     /// <summary>Removes a tenant, which may be missing.</summary>
     public static async ValueTask RemoveAsync(
         ICoordinationClient client, PoolPaths paths, string tenant, CancellationToken cancellationToken) =>
-        await RepeatedCall.UntilAnsweredAsync(
+        await RepeatedCall.WriteAsync(
             client, token => TryRemoveAsync(client, paths, tenant, token), PassingRefusal.Is, cancellationToken)
             .ConfigureAwait(false);
 
     /// <summary>Puts a host back into service.</summary>
     public static async ValueTask ReopenAsync(
         ICoordinationClient client, PoolPaths paths, string host, CancellationToken cancellationToken) =>
-        await RepeatedCall.UntilAnsweredAsync(
+        await RepeatedCall.WriteAsync(
             client, token => TryReopenAsync(client, paths, host, token), PassingRefusal.Is, cancellationToken)
             .ConfigureAwait(false);
 
     /// <summary>Takes a host out of service.</summary>
     public static async ValueTask CloseAsync(
         ICoordinationClient client, PoolPaths paths, string host, CancellationToken cancellationToken) =>
-        await RepeatedCall.UntilAnsweredAsync(
+        await RepeatedCall.WriteAsync(
             client,
             token => TryCloseAsync(client, paths, host, token),
             // The server may remove the host's container before there is something in it.

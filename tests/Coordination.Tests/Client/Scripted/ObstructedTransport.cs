@@ -14,6 +14,10 @@ internal sealed class ObstructedTransport(ITransport inner) : ITransport
     /// <summary>Which requests wait until <see cref="Release"/>.</summary>
     public Func<IRequest, bool>? Holds { get; set; }
 
+    /// <summary>Which requests are carried out, but get no answer. Later ones of their connection get none either.
+    /// </summary>
+    public Func<IRequest, bool>? LosesAnswer { get; set; }
+
     public bool KeepsEvents { get; set; }
 
     public void Release()
@@ -28,15 +32,24 @@ internal sealed class ObstructedTransport(ITransport inner) : ITransport
     private sealed class Connection(ObstructedTransport transport, ITransport inner, IConnectionSink sink)
         : RelayedConnection(inner, sink)
     {
+        private bool _isSilent;
+
         public override void Send<T>(in RequestHeader header, in T request)
         {
             (RequestHeader at, T what) = (header, request);
+            _isSilent |= transport.LosesAnswer?.Invoke(request) == true;
             if (transport.Refuses?.Invoke(request) is { } code)
                 Sink.OnAnswer(header.Xid, new Answer<Response>(Zxid.None, code, null));
             else if (transport.Holds?.Invoke(request) == true)
                 transport._held.Enqueue(() => Inner.Send(at, what));
             else
                 Inner.Send(header, request);
+        }
+
+        public override void OnAnswer(int xid, in Answer<Response> answer)
+        {
+            if (!_isSilent)
+                Sink.OnAnswer(xid, answer);
         }
 
         public override void OnEvent(WatchEvent change)

@@ -75,6 +75,8 @@ internal sealed class ClientCore
     /// </summary>
     public bool AwaitsAnswers => _pipe.AwaitsAnswers;
 
+    public Zxid LastZxid => _pipe.LastZxid;
+
     public Chroot? Chroot { get; }
 
     /// <summary>The log of the client, and of each recipe that has no other.</summary>

@@ -52,6 +52,9 @@ public sealed class CoordinationClient : ICoordinationClient
     internal bool HasOpenDefaultAcl =>
         _defaultAcl.Any(static entry => entry.Id == AuthId.Anyone && entry.Permissions.HasFlag(Permissions.Read));
 
+    /// <summary>The newest change that an answer or an event has shown.</summary>
+    internal Zxid LastZxid => _core.LastZxid;
+
     /// <summary>The log of recipes that have no other.</summary>
     internal ILoggerFactory LoggerFactory => _core.LoggerFactory;
 

@@ -16,6 +16,7 @@ internal sealed class DialTerms(SessionSettings settings)
     private int _unanswered; // Attempts in a row that no server answered.
     private int _searches; // For a quorum, since a server began to serve the client.
     private bool _isWaiting;
+    private bool _hasMetReadOnly; // Whether a server without a quorum has answered an attempt from zero in this round.
     private long? _refusedSince;
 
     /// <summary>
@@ -70,6 +71,9 @@ internal sealed class DialTerms(SessionSettings settings)
     /// <param name="most">The longest delay.</param>
     public long DrawDelay(long most)
     {
+        // That server may accept the client's real zxid. But the other transports had to be asked from zero first.
+        if (_hasMetReadOnly)
+            (_refusedSince, _hasMetReadOnly) = (null, false);
         Random random = PlantedBugs.IsOn(PlantedBugs.DrawsElsewhere) ? Random.Shared : settings.Random;
         return Backoff.Delay(_failures++, settings.MinReconnectDelay, most, Jitter.Draw(random));
     }
@@ -92,9 +96,11 @@ internal sealed class DialTerms(SessionSettings settings)
     }
 
     /// <summary>A server has answered, even if only to say that the session is gone.</summary>
-    public void Answered()
+    /// <param name="isReadOnly">Whether it has no quorum. That may have been the reason for the refusals.</param>
+    public void Answered(bool isReadOnly)
     {
         _unanswered = 0;
+        _hasMetReadOnly |= isReadOnly && IsFromZero;
         _isWaiting = false;
         // An ensemble that has started over does not know the old session either. The next attempt keeps its terms.
         if (!IsFromZero)

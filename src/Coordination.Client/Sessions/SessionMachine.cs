@@ -146,7 +146,7 @@ internal sealed class SessionMachine
         if (LoseIfOverdue(now) || Phase != SessionPhase.Dialling)
             return;
 
-        _terms.Answered();
+        _terms.Answered(answer.IsReadOnly && !answer.IsExpired);
         SessionId asked = Session?.Ticket.Id ?? _resume?.Id ?? SessionId.None;
         bool isGone = answer.IsExpired || (asked != SessionId.None && answer.Session != asked);
         if (isGone && asked != SessionId.None)

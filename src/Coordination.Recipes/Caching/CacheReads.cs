@@ -102,12 +102,22 @@ internal sealed class CacheReads(
     private async ValueTask<CacheBatch.Answer> ReadAsync(CacheBatch batch, CancellationToken stop)
     {
         if (batch.Requests.Count == 0)
-        {
-            Zxid syncedTo = await client.SyncAsync(watched, options: null, stop).ConfigureAwait(false);
-            return new CacheBatch.Answer(batch, [], syncedTo);
-        }
-
+            return new CacheBatch.Answer(batch, [], await SyncAsync(stop).ConfigureAwait(false));
         return new CacheBatch.Answer(
             batch, await client.ReadInPartsAsync(batch.Requests, options: null, stop).ConfigureAwait(false));
+    }
+
+    /// <summary>Lets the stream tell how far it is. Returns a zxid that is not older than any answer so far.</summary>
+    private async ValueTask<Zxid> SyncAsync(CancellationToken stop)
+    {
+        Zxid? seen = (client as CoordinationClient)?.LastZxid;
+        try
+        {
+            return await client.SyncAsync(watched, options: null, stop).ConfigureAwait(false);
+        }
+        catch (RequestRejectedException refused) when (refused.Code == ErrorCode.NotReadOnly && seen is { } newest)
+        {
+            return newest; // The client accepts old data, and its stream is told of a refused sync too.
+        }
     }
 }

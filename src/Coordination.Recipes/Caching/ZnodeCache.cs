@@ -15,7 +15,8 @@ namespace Coordination.Recipes.Caching;
 /// <remarks>
 /// <para><b>Suspended</b>: the last snapshot stays. When the client reconnects, the cache catches up with what it
 /// missed. <b>Lost</b>: the same, in the client's next session. The cache holds nothing in the ensemble but one watch,
-/// which is removed when the cache is disposed.</para>
+/// which is removed when the cache is disposed. A <see cref="CoordinationClient"/> also fills it from a server without
+/// a quorum, if it accepts one. The snapshot may be old then.</para>
 /// <para>If the znode is missing the cache is empty. It fills when the znode is created, and empties when it is
 /// deleted. A znode that the client may not read is left out with all below it, and read again when it changes. If the
 /// client loses the right to read the root, or the tree grows beyond the options, the last snapshot stays,

@@ -92,6 +92,25 @@ public sealed class QuorumTests
         Assert.True(fired.IsCompleted);
     }
 
+    [Fact]
+    public void A_server_without_a_quorum_serves_also_after_long_refusals()
+    {
+        var scripted = new ScriptedClient(static options => options.AcceptsReadOnly = true);
+        ScriptedConnection? answered = null;
+        for (int ms = 0; ms < 60_000 && scripted.Client.State == ConnectionState.Connecting; ms += 100)
+        {
+            bool isNew = scripted.Server != answered;
+            answered = scripted.Server;
+            if (isNew && ms < 20_000)
+                answered.Close(CloseReason.Refused);
+            else if (isNew)
+                answered.Accept(remembersAnswers: false, isReadOnly: true);
+            scripted.Clock.PassMs(100);
+        }
+
+        Assert.Equal(ConnectionState.ConnectedReadOnly, scripted.Client.State);
+    }
+
     private static ScriptedClient OnReadOnlyServer()
     {
         var scripted = new ScriptedClient(static options => options.AcceptsReadOnly = true);

@@ -151,6 +151,24 @@ public sealed class SessionDiallingTests : SessionMachineFixture
         Assert.InRange(now, 9_000, 15_000);
     }
 
+    [Fact]
+    public void A_server_without_a_quorum_does_not_keep_the_next_one_from_being_asked_from_zero()
+    {
+        SessionMachine machine = Make(transports: 2);
+        machine.Start(0);
+        long now = 0;
+        while (!Take(machine).Last(output => output.Kind == Dial).FromZero)
+        {
+            machine.Closed(now, CloseReason.Refused);
+            machine.Closed(now, CloseReason.Refused);
+            now = TickUntilDialling(machine);
+        }
+
+        machine.Connected(now, Granted(1) with { IsReadOnly = true });
+
+        Assert.Contains(Take(machine), output => output is { Kind: Dial, Transport: 1, FromZero: true });
+    }
+
     private sealed class BrokenRandom(double? drawn) : Random
     {
         public override double NextDouble() => drawn ?? throw new InvalidOperationException("No more numbers.");

@@ -1,3 +1,4 @@
+using Coordination.Recipes.Caching;
 using Coordination.Testing;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -65,6 +66,44 @@ public sealed class ReadOnlyRestartTests
         await world.PassAsync(20_000);
 
         Assert.Equal(ConnectionState.Connected, reader.State);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_cache_is_filled_without_a_majority_and_follows_when_it_returns() =>
+        Simulation.SweepAsync(3, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { AllowsReadOnly = true };
+        await world.StartThreeAsync();
+        await using CoordinationClient writer = await world.ConnectAsync("writer", 1);
+        await WriteAndLoseMajorityAsync(world, writer);
+        await RestartAsync(world);
+        await using CoordinationClient reader = await world.ConnectAsync("reader", 1);
+
+        await using ZnodeCache cache = await reader.CacheAsync(ZPath.Root);
+
+        Assert.NotNull(cache.Current["/first"]);
+        Assert.Null(cache.Current["/last"]);
+        world.Start(2, 1, 2, 3);
+        await world.PassAsync(20_000);
+        Assert.NotNull(cache.Current["/last"]);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task The_wait_for_a_container_does_not_end_by_old_data() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { AllowsReadOnly = true };
+        await world.StartThreeAsync();
+        await using CoordinationClient client = await world.ConnectAsync("writer", 1);
+        await WriteAndLoseMajorityAsync(world, client);
+
+        Task waiting = client.ContainerRuns().WaitUntilSettledAsync("h", "web").AsTask();
+        await world.PassAsync(20_000);
+
+        Assert.False(waiting.IsCompleted);
+        world.Start(2, 1, 2, 3);
+        await waiting;
         await world.StopAllAsync();
     });
 

@@ -28,7 +28,7 @@ internal sealed partial class YamlWalk(KeyDocument document, LineSeparators sepa
             if (IsMerge(key))
                 continue;
             if (mapping.Style == MappingStyle.Flow && IsKeyWithValue(key, value))
-                throw YamlKeys.At(key.Start, $"'{name}' needs a space after its colon, or quotes");
+                throw YamlKeys.At(key.Start, $"'{name.Split(':')[0]}' needs a space after its colon, or quotes");
             if (names.Add(name))
                 Add(value, prefix + name, level, isBelow: value.Start.Line > key.Start.Line);
             else if (!isMerged)

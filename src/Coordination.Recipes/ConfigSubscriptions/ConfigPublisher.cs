@@ -65,7 +65,8 @@ public sealed partial class ConfigPublisher
         expectedVersion is { } expected
             ? ReplaceExpectedAsync(expected, document, cancellationToken)
             : _writer.WriteAsync<Stat>(
-                courtesy => TryPublishAsync(courtesy, document, cancellationToken), VersionedWriter.IsOvertaken);
+                courtesy => TryPublishAsync(courtesy, document, original: null, cancellationToken),
+                VersionedWriter.IsOvertaken);
 
     /// <summary>Lists the earlier versions that are still kept, the newest first.</summary>
     public async ValueTask<IReadOnlyList<ConfigRevision>> GetHistoryAsync(CancellationToken cancellationToken = default)
@@ -93,13 +94,21 @@ public sealed partial class ConfigPublisher
     }
 
     /// <summary>Publishes an earlier version again, as the newest one.</summary>
+    /// <remarks>
+    /// A deleted document gets the ACL of that version, if the default ACL lets anyone read. Set its ACL again if a
+    /// publisher without <see cref="Permissions.Admin"/> took part, as the digests of other readers are missing then.
+    /// </remarks>
     /// <exception cref="RequestRejectedException"><see cref="ErrorCode.NoNode"/>: the version is no longer kept.
     /// </exception>
     /// <exception cref="OutcomeUnknownException">The document may have been written.</exception>
     public async ValueTask<Stat> RollBackAsync(ConfigRevision revision, CancellationToken cancellationToken = default)
     {
         ReadOnlyMemory<byte> document = await GetAsync(revision, cancellationToken).ConfigureAwait(false);
-        return await PublishAsync(document, null, cancellationToken).ConfigureAwait(false);
+        ZPath kept = _history / revision.Name;
+        // If that version is deleted meanwhile, no further attempt finds its ACL.
+        return await _writer.WriteAsync<Stat>(
+            courtesy => TryPublishAsync(courtesy, document, kept, cancellationToken),
+            refused => VersionedWriter.IsOvertaken(refused) && refused.Path != kept).ConfigureAwait(false);
     }
 
     private async ValueTask<Stat> ReplaceExpectedAsync(
@@ -114,7 +123,8 @@ public sealed partial class ConfigPublisher
     }
 
     private async ValueTask<(bool IsOver, Stat Result)> TryPublishAsync(
-        VersionedWriter.Courtesy courtesy, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
+        VersionedWriter.Courtesy courtesy, ReadOnlyMemory<byte> document, ZPath? original,
+        CancellationToken cancellationToken)
     {
         (ZNode? current, bool isAnybodyInLine) =
             await _writer.Line.ReadAsync(cancellationToken).ConfigureAwait(false);
@@ -122,7 +132,7 @@ public sealed partial class ConfigPublisher
         {
             await ContainerParent.EnsureAsync(_client, Path.Parent, CreateMode.Persistent, cancellationToken)
                 .ConfigureAwait(false);
-            return (true, await CreateAsync(document, cancellationToken).ConfigureAwait(false));
+            return (true, await CreateAsync(document, original, cancellationToken).ConfigureAwait(false));
         }
 
         if (await courtesy.WaitAsync(isAnybodyInLine, cancellationToken).ConfigureAwait(false))
@@ -130,42 +140,31 @@ public sealed partial class ConfigPublisher
         return (true, await ReplaceAsync(replaced, document, cancellationToken).ConfigureAwait(false));
     }
 
-    private async ValueTask<Stat> CreateAsync(ReadOnlyMemory<byte> document, CancellationToken cancellationToken) =>
-        (await _client.CreateWithStatAsync(Path, document, cancellationToken: cancellationToken)
-            .ConfigureAwait(false)).Stat;
+    /// <summary>Creates the document. The original is the earlier version that it is a copy of, if any.</summary>
+    private ValueTask<Stat> CreateAsync(
+        ReadOnlyMemory<byte> document, ZPath? original, CancellationToken cancellationToken)
+    {
+        return original is { } kept
+            ? ZnodeRights.CopyAsync(_client, kept, WriteAsync, cancellationToken) : WriteAsync(rights: null);
+
+        async ValueTask<Stat> WriteAsync(CreateOptions? rights) =>
+            (await _client.CreateWithStatAsync(Path, document, CreateMode.Persistent, rights, cancellationToken)
+                .ConfigureAwait(false)).Stat;
+    }
 
     private async ValueTask<Stat> ReplaceAsync(
         ZNode replaced, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
     {
         await _client.EnsurePathAsync(_history, cancellationToken: cancellationToken).ConfigureAwait(false);
-        if (_client is CoordinationClient { HasOpenDefaultAcl: false })
-            return await KeepWithAclAsync(replaced, acl: null, document, cancellationToken).ConfigureAwait(false);
-        GetAclResponse rights = await _client.GetAclAsync(Path, null, cancellationToken).ConfigureAwait(false);
-        Acl[] shown = [.. rights.Acl.Where(static entry => !ZnodeRights.IsHidden(entry))];
-        if (shown.Length < rights.Acl.Count)
-        {
-            try
-            {
-                // Hidden digests cannot be written again. The publisher's own identity takes their place.
-                return await KeepWithAclAsync(replaced, [.. shown, .. Acl.CreatorAll], document, cancellationToken)
-                    .ConfigureAwait(false);
-            }
-            catch (RequestRejectedException anonymous) when (anonymous.Code == ErrorCode.InvalidAcl)
-            {
-                // The publisher has no identity, so one of the other entries has admitted it.
-            }
-        }
-
-        return await KeepWithAclAsync(replaced, shown, document, cancellationToken).ConfigureAwait(false);
+        ZPath kept = _history / ConfigRevision.Of(replaced.Stat).Name;
+        return await ZnodeRights.CopyAsync(
+            _client, Path, rights => KeepAndReplaceAsync(replaced, new(kept, rights), document, cancellationToken),
+            cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>Replaces the document, and keeps its earlier version with an ACL; null for the default.</summary>
-    private async ValueTask<Stat> KeepWithAclAsync(
-        ZNode replaced, Acl[]? acl, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
+    private async ValueTask<Stat> KeepAndReplaceAsync(
+        ZNode replaced, RevisionZnode revision, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
     {
-        var revision = new RevisionZnode(
-            _history / ConfigRevision.Of(replaced.Stat).Name,
-            acl is null || acl.SequenceEqual(Acl.Open) ? null : new CreateOptions { Acl = acl });
         bool fitsTogether = replaced.Data.Length + document.Length <= RequestRoom.Shared;
         Stat? stat = fitsTogether
             ? await TryReplaceAtOnceAsync(replaced, revision, document, cancellationToken).ConfigureAwait(false)

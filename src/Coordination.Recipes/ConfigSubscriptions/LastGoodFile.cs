@@ -141,6 +141,9 @@ internal sealed class LastGoodFile(string file, IReadOnlyList<ZPath> paths, bool
         if (!OperatingSystem.IsWindows() && new FileInfo(file) is { Exists: true } replaced)
             options.UnixCreateMode = replaced.UnixFileMode | UnixFileMode.UserRead; // An operator may have set it.
         using var stream = new FileStream(path, options);
+        if (!OperatingSystem.IsWindows() && options.UnixCreateMode is { } mode
+            && (mode & ~File.GetUnixFileMode(stream.SafeFileHandle)) != 0)
+            File.SetUnixFileMode(stream.SafeFileHandle, mode); // The umask has taken rights away.
         if (Only is null)
         {
             JsonSerializer.Serialize(

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Coordination.Configuration.Formats;
 using Coordination.Recipes.ConfigSubscriptions;
+using Coordination.Recipes.Internal;
 
 namespace Coordination.Tests.Configuration.Formats;
 
@@ -68,8 +69,15 @@ public sealed class JsonKeysTests
         string ofKeys = Assert.Throws<FormatException>(() => new JsonKeys().Read(Json)).ToString();
         string ofType = Assert.Throws<JsonException>(() => ConfigParser.Json(type).Parse(documents)).ToString();
 
-        Assert.Contains("hunter2", Assert.ThrowsAny<JsonException>(() => JsonDocument.Parse(Json)).Message);
         Assert.Contains("Line 1, column 11: A word is an invalid JSON literal", ofKeys, StringComparison.Ordinal);
         Assert.DoesNotContain("hunter2", ofKeys + ofType, StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData("ExpectedTrue"), InlineData("ExpectedFalse"), InlineData("ExpectedNull")]
+    public void A_program_that_is_trimmed_of_its_messages_does_not_show_the_document(string key)
+    {
+        var broken = new JsonException($"{key}, x, \"password\": \"hunter2\" }} LineNumber: 0", "$", 0, 10);
+
+        Assert.DoesNotContain("hunter2", JsonFault.WithoutQuote(broken).ToString(), StringComparison.Ordinal);
     }
 }

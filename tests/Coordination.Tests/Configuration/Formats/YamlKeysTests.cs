@@ -111,7 +111,7 @@ public sealed class YamlKeysTests
     [InlineData("# a\u00A0b\na: \"x\u00A0y\"\nb: |\n  c\n  \td\ne:\n\tf: 1", "Line 7", "indented by a tab")]
     [InlineData("a: \"x\u00A0y\"\nb: [", "Line 3", "parsing")]
     [InlineData("a: { b: 1, c:\u00A02 }", "Line 1", "needs a space")]
-    [InlineData("a: { b: 1, c:2 }", "Line 1", "needs a space")]
+    [InlineData("a: { b: 1, c:secret }", "Line 1", "'c' needs a space")]
     [InlineData("a: [\nb,\nc\n]", "Line 2", "not indented deeper than its key")]
     [InlineData("a: 1\nb\u3000: 1", "Line 2", "U+3000")]
     [InlineData("a: 1\n```", "Line 2", "")]

@@ -1,7 +1,9 @@
 using System.Text;
 using Coordination.Recipes.ConfigSubscriptions;
 using Coordination.Recipes.Diagnostics;
+using Coordination.Requests;
 using Coordination.Tests.Client;
+using Coordination.Tests.Client.Scripted;
 using Coordination.Tests.Ensemble;
 
 namespace Coordination.Tests.Recipes.ConfigSubscriptions;
@@ -40,6 +42,35 @@ public sealed class HistoryRightsTests
         ConfigRevision revision = Replace(publisher);
 
         Assert.Equal(bytes, _world.Finish(publisher.GetAsync(revision)).Length);
+    }
+
+    [Theory, InlineData(Permissions.All), InlineData(ReadAndWrite)]
+    public void A_deleted_document_comes_back_protected(Permissions ofPublisher)
+    {
+        CoordinationClient owner = ConnectAs("owner");
+        Create(owner, 10, [Acl.CreatorAll[0] with { Permissions = ofPublisher }]);
+        ConfigPublisher publisher = owner.ConfigPublisher(Document);
+        ConfigRevision revision = Replace(publisher);
+        _world.Finish(owner.DeleteAsync(Document));
+
+        _world.Finish(publisher.RollBackAsync(revision));
+
+        Assert.Equal(ErrorCode.NoAuth, _world.Rejects(ConnectAs("stranger").GetAsync(Document)).Code);
+        Assert.Equal(10, _world.Finish(owner.GetAsync(Document)).Data.Length);
+    }
+
+    [Fact]
+    public void A_rollback_ends_if_the_version_is_gone_before_its_ACL_is_read()
+    {
+        var transport = new ObstructedTransport(_world.Ensemble.Transport);
+        CoordinationClient client = _world.ConnectOver(transport);
+        Create(client, 10, Acl.Open);
+        ConfigPublisher publisher = client.ConfigPublisher(Document);
+        ConfigRevision revision = Replace(publisher);
+        _world.Finish(client.DeleteAsync(Document));
+        transport.Refuses = static request => request is GetAclRequest ? ErrorCode.NoNode : null;
+
+        Assert.Equal(ErrorCode.NoNode, _world.Rejects(publisher.RollBackAsync(revision)).Code);
     }
 
     [Fact]

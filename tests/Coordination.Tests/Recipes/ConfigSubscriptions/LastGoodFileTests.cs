@@ -31,17 +31,18 @@ public sealed class LastGoodFileTests : IDisposable
         Assert.All(others, other => Assert.Equal("part", File.ReadAllText(other)));
     }
 
-    [Fact]
-    public void A_private_file_stays_private()
+    [Theory]
+    [InlineData(UnixFileMode.UserRead | UnixFileMode.UserWrite)]
+    [InlineData(UnixFileMode.UserRead | UnixFileMode.GroupRead | UnixFileMode.OtherWrite)] // Beyond the usual umask.
+    public void A_file_keeps_its_mode(UnixFileMode mode)
     {
         if (OperatingSystem.IsWindows())
             throw TestPlatform.Needs("Linux or macOS");
-        const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        File.SetUnixFileMode(Leave(_file, TimeSpan.Zero), Private);
+        File.SetUnixFileMode(Leave(_file, TimeSpan.Zero), mode);
 
         new LastGoodFile(_file, ["/limit"], isSubtree: false).Write(Documents);
 
-        Assert.Equal(Private, File.GetUnixFileMode(_file));
+        Assert.Equal(mode, File.GetUnixFileMode(_file));
     }
 
     private static string Leave(string path, TimeSpan age)

@@ -38,8 +38,9 @@ public static class InMemoryBuilderExtensions
         builder.Services.TryAddKeyedSingleton(builder.Key, (services, _) =>
             InMemoryEnsemble.Start(services.GetRequiredService<IOptionsMonitor<InMemoryEnsembleOptions>>().Get(name)));
         builder.Services.AddSingleton(new OwnEnsemble(builder.Key));
-        object? key = builder.Key;
-        return builder.UseTransport(services => services.GetRequiredKeyedService<InMemoryEnsemble>(key).Transport);
+        var service = new EnsembleService(builder.Key);
+        builder.Services.AddSingleton(service);
+        return builder.UseTransport(services => service.Get<InMemoryEnsemble>(services).Transport);
     }
 
     /// <summary>

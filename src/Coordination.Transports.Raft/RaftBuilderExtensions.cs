@@ -39,8 +39,9 @@ public static class RaftBuilderExtensions
 
         builder.Services.TryAddKeyedSingleton(builder.Key, (services, _) =>
             RaftReplica.Start(services.GetRequiredService<IOptionsMonitor<RaftReplicaOptions>>().Get(name)));
-        object? key = builder.Key;
-        return builder.UseTransport(services => services.GetRequiredKeyedService<RaftReplica>(key).Transport);
+        var service = new EnsembleService(builder.Key);
+        builder.Services.AddSingleton(service);
+        return builder.UseTransport(services => service.Get<RaftReplica>(services).Transport);
     }
 
     /// <summary>

@@ -42,6 +42,12 @@ internal sealed class ConfigurationCheck(IEnumerable<HostedConfiguration> config
                 return Task.FromResult(HealthCheckResult.Degraded(
                     $"The configuration at '{path}' was read from the file '{configuration.LastGoodFile}'."));
             }
+
+            if (configuration.Subscription.HasLostEnsemble)
+            {
+                return Task.FromResult(HealthCheckResult.Degraded(
+                    $"The configuration at '{path}' is no longer followed: the ensemble in this process has ended."));
+            }
         }
 
         return Task.FromResult(HealthCheckResult.Healthy("The newest configuration is in use."));

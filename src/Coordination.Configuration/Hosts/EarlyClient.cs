@@ -5,7 +5,7 @@ namespace Coordination.Configuration.Hosts;
 
 /// <summary>
 /// The client of a host that is not built yet. A separate container creates it from the services registered so far. The
-/// registration of the client is then replaced by this instance.
+/// registrations of the client and its ensemble are then replaced by these instances.
 /// </summary>
 internal sealed class EarlyClient(ServiceProvider container, object? key) : IAsyncDisposable
 {
@@ -24,7 +24,15 @@ internal sealed class EarlyClient(ServiceProvider container, object? key) : IAsy
                 "The host has no coordination client to load its configuration with. Call AddCoordination first.");
         }
 
-        var early = new EarlyClient(services.BuildServiceProvider(), key);
+        ServiceProvider container = services.BuildServiceProvider();
+        var early = new EarlyClient(container, key);
+        // The host does not dispose instances. So the separate container ends the ensemble, after the client.
+        foreach (EnsembleService ensemble in container.GetServices<EnsembleService>())
+        {
+            if (ensemble.Started is { } started && Equals(started.ServiceKey, key))
+                services.Replace(started);
+        }
+
         services.AddSingleton(new Made(key, early));
         // Registered by factories, because a container disposes only what it has created. It disposes the client first,
         // then the services that the client needs.

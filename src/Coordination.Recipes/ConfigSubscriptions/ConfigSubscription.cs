@@ -17,7 +17,8 @@ namespace Coordination.Recipes.ConfigSubscriptions;
 /// </summary>
 /// <remarks>
 /// <b>Suspended</b>: the current version stays, and changes are read when the client reconnects. <b>Lost</b>: the same,
-/// in the client's next session. The subscription holds nothing in the ensemble.
+/// in the client's next session. The subscription holds nothing in the ensemble. Only a version from the last good
+/// file can be followed by an older one, as from a server without a quorum.
 /// </remarks>
 public sealed partial class ConfigSubscription<T> : IAsyncDisposable
 {
@@ -67,6 +68,9 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
         : throw new InvalidOperationException("There has been no good version yet.");
 
     internal TimeProvider TimeProvider => _client.TimeProvider;
+
+    /// <summary>Whether no new version will come, as the ensemble in this process was disposed or has failed.</summary>
+    internal bool HasLostEnsemble => ClientEnd.IsOfEnsemble(_client);
 
     private LogLevel LevelOfFaults => _options.IsReportedByHost ? LogLevel.Debug : LogLevel.Warning;
 
@@ -161,7 +165,7 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
 
         Exception reason = _state.Failure ?? new TimeoutException(
             $"The configuration at '{_paths[0]}' was not read within {_options.LoadTimeout.TotalSeconds} s; "
-            + $"the client is {_client.State}.");
+            + $"the client is {_client.State}. Raise {nameof(ConfigOptions.LoadTimeout)} if it needs longer.");
         if (_file?.Read() is { } kept)
         {
             // If the ensemble has shown a version meanwhile, that is newer than any file.

@@ -1,0 +1,65 @@
+using Coordination.Tests.Hosting;
+using Coordination.Transports.InMemory;
+using Coordination.Transports.Raft;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
+
+namespace Coordination.Tests.Configuration;
+
+/// <summary>A host loads its configuration from an ensemble that it starts itself.</summary>
+public sealed class OwnEnsembleTests : IDisposable
+{
+    private readonly string _directory = Directory.CreateTempSubdirectory("coordination-early-").FullName;
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
+
+    [Fact]
+    public async Task Its_services_have_the_replica_of_its_client_and_stop_it()
+    {
+        using (IHost host = await StartAsync(c => c.UseRaft(options => options.Directory = _directory)))
+        {
+            Assert.Equal(1, host.Services.GetRequiredService<RaftReplica>().Ensemble.SessionCount);
+            await host.StopAsync(Stop);
+        }
+
+        await using RaftReplica again = RaftReplica.Start(new RaftReplicaOptions { Directory = _directory });
+        Assert.Equal(0, again.Ensemble.SessionCount);
+    }
+
+    [Fact]
+    public async Task Its_services_have_the_in_memory_ensemble_of_its_client()
+    {
+        using IHost host = await StartAsync(c => c.UseInMemory());
+
+        Assert.Equal(1, host.Services.GetRequiredService<InMemoryEnsemble>().SessionCount);
+        await host.StopAsync(Stop);
+    }
+
+    [Fact]
+    public async Task Its_configuration_is_degraded_once_the_ensemble_has_ended()
+    {
+        await using var ensemble = InMemoryEnsemble.Start();
+        using IHost host = await StartAsync(c => c.UseInMemory(ensemble));
+        var health = host.Services.GetRequiredService<HealthCheckService>();
+        Assert.Equal(HealthStatus.Healthy, (await health.CheckHealthAsync(Stop)).Status);
+
+        await ensemble.DisposeAsync();
+
+        Assert.Equal(HealthStatus.Degraded, (await health.CheckHealthAsync(Stop)).Status);
+        await host.StopAsync(Stop);
+    }
+
+    private static async Task<IHost> StartAsync(Action<CoordinationBuilder> use)
+    {
+        HostApplicationBuilder builder = Hosts.Builder();
+        builder.AddCoordination(use);
+        builder.Services.AddHealthChecks();
+        await builder.AddCoordinationConfigurationAsync("/a.yml", options => options.Optional = true, Stop);
+        IHost host = builder.Build();
+        await host.StartAsync(Stop);
+        return host;
+    }
+}

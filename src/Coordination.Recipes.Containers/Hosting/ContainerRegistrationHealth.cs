@@ -20,16 +20,20 @@ internal sealed class ContainerRegistrationHealth(ContainerService<ContainerRegi
             ["state"] = $"{registrar.State}",
             ["containers"] = registrar.Count,
         };
-        string description = registrar.State switch
+        HealthStatus failed = context.Registration.FailureStatus;
+        (HealthStatus status, string description) = registrar.State switch
         {
-            ContainerRegistrarState.Starting => "The containers are not registered yet.",
-            ContainerRegistrarState.Following => $"{registrar.Count} containers are registered.",
-            ContainerRegistrarState.EngineLost => "The container engine is lost.",
-            ContainerRegistrarState.Replaced => $"Another process registers the containers of '{registrar.Host}'.",
-            _ => "The registration has ended.",
+            ContainerRegistrarState.Starting => (failed, "The containers are not registered yet."),
+            ContainerRegistrarState.Following when !registrar.HasSession => (failed, "The client has no session."),
+            ContainerRegistrarState.Following when registrar.IsRefused =>
+                (HealthStatus.Degraded, "The ensemble has refused a registration. The log has the reason."),
+            ContainerRegistrarState.Following =>
+                (HealthStatus.Healthy, $"{registrar.Count} containers are registered."),
+            ContainerRegistrarState.EngineLost => (failed, "The container engine is lost."),
+            ContainerRegistrarState.Replaced =>
+                (failed, $"Another process registers the containers of '{registrar.Host}'."),
+            _ => (failed, "The registration has ended."),
         };
-        return Task.FromResult(registrar.State == ContainerRegistrarState.Following
-            ? HealthCheckResult.Healthy(description, data)
-            : new HealthCheckResult(context.Registration.FailureStatus, description, exception: null, data));
+        return Task.FromResult(new HealthCheckResult(status, description, exception: null, data));
     }
 }

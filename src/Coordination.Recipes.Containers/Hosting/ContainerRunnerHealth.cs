@@ -20,16 +20,17 @@ internal sealed class ContainerRunnerHealth(ContainerService<ContainerRunner> se
             ["state"] = $"{runner.State}",
             ["containers"] = runner.Count,
         };
-        string description = runner.State switch
+        HealthStatus failed = context.Registration.FailureStatus;
+        (HealthStatus status, string description) = runner.State switch
         {
-            ContainerRunnerState.Starting => "The runner has not read the requests yet.",
-            ContainerRunnerState.Running => $"The host is asked to run {runner.Count} containers.",
-            ContainerRunnerState.EngineLost => "The container engine is lost.",
-            ContainerRunnerState.Replaced => $"Another process runs the containers of '{runner.Host}'.",
-            _ => "The runner has ended.",
+            ContainerRunnerState.Starting => (failed, "The runner has not read the requests yet."),
+            ContainerRunnerState.Running when !runner.HasSession => (failed, "The client has no session."),
+            ContainerRunnerState.Running =>
+                (HealthStatus.Healthy, $"The host is asked to run {runner.Count} containers."),
+            ContainerRunnerState.EngineLost => (failed, "The container engine is lost."),
+            ContainerRunnerState.Replaced => (failed, $"Another process runs the containers of '{runner.Host}'."),
+            _ => (failed, "The runner has ended."),
         };
-        return Task.FromResult(runner.State == ContainerRunnerState.Running
-            ? HealthCheckResult.Healthy(description, data)
-            : new HealthCheckResult(context.Registration.FailureStatus, description, exception: null, data));
+        return Task.FromResult(new HealthCheckResult(status, description, exception: null, data));
     }
 }

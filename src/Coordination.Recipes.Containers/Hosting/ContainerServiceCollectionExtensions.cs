@@ -109,7 +109,7 @@ public static class ContainerServiceCollectionExtensions
     }
 
     /// <summary>
-    /// Adds the health check <c>container-runner</c>. It succeeds while the runner follows its engine.
+    /// Adds the health check <c>container-runner</c>. It succeeds while the runner has its engine and a session.
     /// </summary>
     /// <param name="checks">The health checks of the host.</param>
     /// <param name="failureStatus">The status of a failure. Default: null, for

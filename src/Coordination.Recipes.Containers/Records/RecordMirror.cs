@@ -53,6 +53,13 @@ internal sealed partial class RecordMirror(
         }
     }
 
+    /// <summary>Whether the ensemble has refused the last write of a record.</summary>
+    public bool HasRefused()
+    {
+        lock (_sync)
+            return _records.Values.Any(static record => record.IsRefused);
+    }
+
     /// <summary>How often a record was created, changed or deleted.</summary>
     public long WriteCount => Interlocked.Read(ref _writeCount);
 

@@ -83,6 +83,12 @@ public sealed partial class ContainerRegistrar : IAsyncDisposable
     /// <summary>The number of containers that are registered, or are about to be.</summary>
     public int Count => _mirror.Count;
 
+    /// <summary>Whether the client has a proven session.</summary>
+    internal bool HasSession => _client.Session.IsValid;
+
+    /// <summary>Whether the ensemble has refused a registration.</summary>
+    internal bool IsRefused => _mirror.HasRefused();
+
     /// <summary>How often a registration was written or removed.</summary>
     internal long WriteCount => _mirror.WriteCount;
 
@@ -181,7 +187,7 @@ public sealed partial class ContainerRegistrar : IAsyncDisposable
         _over = over.Token;
         try
         {
-            _work.Add(_mirror.FollowSessionsAsync(host, _over));
+            _work.Add(FollowSessionsAsync(host));
             await TakeOverAsync().ConfigureAwait(false);
             await _follower.RunAsync(_over).ConfigureAwait(false);
         }
@@ -194,6 +200,13 @@ public sealed partial class ContainerRegistrar : IAsyncDisposable
                 .ConfigureAwait(false);
             await _work.EndAsync().ConfigureAwait(false);
         }
+    }
+
+    private async Task FollowSessionsAsync(PresentZnode host)
+    {
+        await _mirror.FollowSessionsAsync(host, _over).ConfigureAwait(false);
+        if (_client.State == ConnectionState.Closed)
+            _stop.Cancel(); // Otherwise the engine would be followed for ever.
     }
 
     /// <summary>

@@ -73,6 +73,9 @@ public sealed partial class ContainerRunner : IAsyncDisposable
     /// <summary>The number of containers that the host is asked to run.</summary>
     public int Count => _keeper.Count;
 
+    /// <summary>Whether the client has a proven session.</summary>
+    internal bool HasSession => _client.Session.IsValid;
+
     /// <summary>The number of containers that run and are healthy.</summary>
     internal int RunningCount => _keeper.RunningCount;
 

@@ -2,7 +2,9 @@ using Coordination.Recipes.Containers.Engines;
 using Coordination.Recipes.Containers.Hosting;
 using Coordination.Recipes.Containers.Instances;
 using Coordination.Recipes.Containers.Registration;
+using Coordination.Recipes.Containers.Running;
 using Coordination.Tests.Hosting;
+using Coordination.Tests.Recipes.Containers.Running;
 using Coordination.Transports.InMemory;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -39,6 +41,48 @@ public sealed class HostedRegistrarTests
     }
 
     [Fact]
+    public Task A_registrar_ends_with_its_client() => RunnerWorld.RunAsync(async world =>
+    {
+        await using ContainerRegistrar registrar = Start(world);
+        await registrar.WaitUntilSyncedAsync();
+
+        await world.Client.DisposeAsync();
+        await world.PassAsync(1);
+
+        Assert.Equal(ContainerRegistrarState.Stopped, registrar.State);
+    });
+
+    [Fact]
+    public Task A_refused_registration_degrades_the_health() => RunnerWorld.RunAsync(async world =>
+    {
+        await using ContainerRegistrar registrar = Start(world);
+        await registrar.WaitUntilSyncedAsync();
+        await world.Client.SetAclAsync(new ContainerRegistrationOptions().Root, Acl.ReadOnly);
+
+        world.Engine.Run("web-1");
+        await world.PassAsync(1);
+
+        Assert.Equal(HealthStatus.Degraded, await CheckAsync(new ContainerRegistrationHealth(Hosted(registrar))));
+    });
+
+    [Fact]
+    public Task Without_a_session_neither_a_registrar_nor_a_runner_is_healthy() => RunnerWorld.RunAsync(async world =>
+    {
+        await using ContainerRegistrar registrar = Start(world);
+        await using ContainerRunner runner = world.Start();
+        IHealthCheck[] checks =
+            [new ContainerRegistrationHealth(Hosted(registrar)), new ContainerRunnerHealth(Hosted(runner))];
+        await world.PassAsync(1);
+        Assert.Equal([HealthStatus.Healthy, HealthStatus.Healthy], await Task.WhenAll(checks.Select(CheckAsync)));
+
+        await Assert.ThrowsAsync<RequestRejectedException>(
+            () => world.Client.AddAuthAsync("unknown", "x"u8.ToArray()).AsTask());
+        await world.PassAsync(1);
+
+        Assert.Equal([HealthStatus.Unhealthy, HealthStatus.Unhealthy], await Task.WhenAll(checks.Select(CheckAsync)));
+    });
+
+    [Fact]
     public async Task A_host_that_has_no_time_left_stops_without_an_error()
     {
         HostApplicationBuilder builder = Hosts.Builder();
@@ -68,4 +112,18 @@ public sealed class HostedRegistrarTests
 
         Assert.Contains("ResyncInterval", refused.Message, StringComparison.Ordinal);
     }
+
+    private static ContainerRegistrar Start(RunnerWorld world) => ContainerRegistrar.Start(
+        world.Client, world.Engine, new ContainerRegistrationOptions { Host = "h1", HostAddress = "10.0.0.1" });
+
+    private static ContainerService<T> Hosted<T>(T work)
+        where T : class, IAsyncDisposable
+    {
+        var service = new ContainerService<T>("work", () => work);
+        Assert.True(service.StartAsync(CancellationToken.None).IsCompletedSuccessfully);
+        return service;
+    }
+
+    private static async Task<HealthStatus> CheckAsync(IHealthCheck check) =>
+        (await check.CheckHealthAsync(new HealthCheckContext { Registration = new("a", check, null, null) })).Status;
 }

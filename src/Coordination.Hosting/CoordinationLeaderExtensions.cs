@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using Coordination;
 using Coordination.Hosting;
 using Coordination.Recipes.Election;
+using Coordination.Recipes.Internal;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -104,8 +105,9 @@ public static class CoordinationLeaderExtensions
             ?? throw new InvalidOperationException("Only work that runs on the leader can get the Leadership."));
         var work = new LeaderWork(path, clientKey, options, run);
         services.AddSingleton(work);
-        services.AddSingleton<IHostedService>(
-            provider => new LeaderCampaign(provider, work, provider.GetRequiredService<ILoggerFactory>()));
+        services.TryAddSingleton<WorkStop>();
+        services.AddSingleton<IHostedService>(provider => new LeaderCampaign(
+            provider, work, provider.GetRequiredService<WorkStop>(), provider.GetRequiredService<ILoggerFactory>()));
         return services;
     }
 }

@@ -1,5 +1,6 @@
 using Coordination;
 using Coordination.Hosting;
+using Coordination.Recipes.Internal;
 using Coordination.Recipes.Naming;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
@@ -50,8 +51,9 @@ public static class CoordinationNamingExtensions
             throw new ArgumentException($"'{address}' has no host, unlike http://10.0.0.5:8080.", nameof(address));
         instance.Validate();
         _ = ZPath.Root / instance.Name / instance.Id; // Throws for names that a znode cannot have.
+        services.TryAddSingleton<WorkStop>();
         services.AddSingleton<IHostedService>(provider => new HostedRegistration(
-            provider.GetRequiredService<HostServices>(), instance,
+            provider.GetRequiredService<HostServices>(), instance, provider.GetRequiredService<WorkStop>(),
             provider.GetRequiredService<ILogger<HostedRegistration>>()));
         return services;
     }

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Coordination;
 using Coordination.Hosting;
+using Coordination.Recipes.Internal;
 using Coordination.Recipes.Queues;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
@@ -42,9 +43,9 @@ public static class CoordinationQueueExtensions
         options.Validate();
         new QueueOptions { MostAttempts = options.MostAttempts }.Validate();
         var work = new QueueWork(path, options, handle);
-        services.TryAddSingleton<ConsumerStop>();
+        services.TryAddSingleton<WorkStop>();
         return services.AddSingleton<IHostedService>(provider => new HostedConsumer(
-            provider, work, provider.GetRequiredService<ConsumerStop>(),
+            provider, work, provider.GetRequiredService<WorkStop>(),
             provider.GetRequiredService<ILoggerFactory>()));
     }
 

@@ -13,7 +13,9 @@ internal static class EventIds
     public const int CampaignEnded = 6100;
     public const int CallbackFailed = 6101;
     public const int RunsRefused = 6102;
+    public const int WorkGoesOn = 6103;
     public const int ConsumerEnded = 6110;
+    public const int ConsumerGoesOn = 6111;
     public const int Registered = 6200;
     public const int NotRegistered = 6201;
     public const int NotFollowed = 6202;

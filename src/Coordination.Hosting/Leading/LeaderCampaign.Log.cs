@@ -13,5 +13,9 @@ internal sealed partial class LeaderCampaign
         [LoggerMessage(EventIds.CallbackFailed, LogLevel.Error,
             "A callback on the token of the work at {Path} failed when the host stopped.")]
         public static partial void CallbackFailed(ILogger logger, Exception failure, ZPath path);
+
+        [LoggerMessage(EventIds.WorkGoesOn, LogLevel.Warning,
+            "The work at {Path} has not ended within the host's ShutdownTimeout. Another host may lead beside it.")]
+        public static partial void WorkGoesOn(ILogger logger, ZPath path);
     }
 }

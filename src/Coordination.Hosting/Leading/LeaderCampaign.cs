@@ -13,7 +13,7 @@ namespace Coordination.Hosting;
 /// campaign ends before the host's other services stop.
 /// </summary>
 internal sealed partial class LeaderCampaign(
-    IServiceProvider services, LeaderWork work, ILoggerFactory loggerFactory)
+    IServiceProvider services, LeaderWork work, WorkStop stop, ILoggerFactory loggerFactory)
     : IHostedLifecycleService, IDisposable, IThreadPoolWorkItem
 {
     private readonly ILogger _logger = LoopLogger.Of<LeaderCampaign>(loggerFactory);
@@ -35,17 +35,20 @@ internal sealed partial class LeaderCampaign(
         work.Options.LoggerFactory ??= loggerFactory;
         _clock = client.TimeProvider;
         _campaign = RunAsync(client.Election(work.Path, work.Options));
+        stop.Token.Register(() => WorkScheduler.For(_clock).PostApart(this)); // The work may have all pool threads.
         return Task.CompletedTask;
     }
 
     // Waits for the work as long as the host allows, and only shortly for the answer of the ensemble.
     public async Task StoppingAsync(CancellationToken cancellationToken)
     {
-        WorkScheduler.For(_clock).PostApart(this); // The work may have all threads of the pool.
+        stop.Request();
         await _term.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await Farewell.WaitAsync(_campaign, _clock, cancellationToken).ConfigureAwait(false);
         // Another term may have begun at the last moment.
         await _term.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!_term.IsCompleted)
+            Log.WorkGoesOn(_logger, work.Path);
     }
 
     public void Dispose()

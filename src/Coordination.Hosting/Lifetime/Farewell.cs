@@ -14,7 +14,7 @@ internal static class Farewell
         {
             await leaving.WaitAsync(Patience, clock, cancellationToken).ConfigureAwait(false);
         }
-        catch (TimeoutException)
+        catch (Exception end) when (end is TimeoutException or OperationCanceledException)
         {
             // The request continues until the client is disposed.
         }

@@ -16,7 +16,8 @@ namespace Coordination.Hosting;
 /// address. If another host takes the id, this one is registered again with a longer id.
 /// </remarks>
 internal sealed partial class HostedRegistration(
-    HostServices services, ServiceInstance instance, ILogger<HostedRegistration> logger) : IHostedLifecycleService
+    HostServices services, ServiceInstance instance, WorkStop stop, ILogger<HostedRegistration> logger)
+    : IHostedLifecycleService
 {
     /// <summary>
     /// The number of ids that other hosts can also have: the address, and the address with the name of the machine.
@@ -27,7 +28,6 @@ internal sealed partial class HostedRegistration(
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     private readonly ILogger _logger = new LoopLogger(logger);
-    private readonly CancellationTokenSource _stop = new(); // Never disposed, because a host can be stopped twice.
     private readonly bool _hasOwnId = instance.Id != Advertisement.PlaceOf(instance);
     private ServiceInstance _instance = instance;
     private Task _keeping = Task.CompletedTask;
@@ -55,7 +55,7 @@ internal sealed partial class HostedRegistration(
 
     public async Task StoppingAsync(CancellationToken cancellationToken)
     {
-        _stop.Cancel();
+        stop.Request();
         await Farewell.WaitAsync(_keeping, services.Client.TimeProvider, cancellationToken).ConfigureAwait(false);
     }
 
@@ -94,7 +94,7 @@ internal sealed partial class HostedRegistration(
         {
             await WaitAsync(registration).ConfigureAwait(false);
             await registration.DisposeAsync().ConfigureAwait(false);
-            if (_stop.IsCancellationRequested || !TryTakeOtherId())
+            if (stop.Token.IsCancellationRequested || !TryTakeOtherId())
                 return;
             attempt = TryRegisterAsync();
         }
@@ -103,7 +103,7 @@ internal sealed partial class HostedRegistration(
     /// <summary>Waits until the registration has to end.</summary>
     private async ValueTask WaitAsync(ServiceRegistration registration)
     {
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token, registration.Replaced);
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(stop.Token, registration.Replaced);
         try
         {
             await services.Client.TimeProvider.DelayAsync(Timeout.InfiniteTimeSpan, over.Token).ConfigureAwait(false);
@@ -142,7 +142,7 @@ internal sealed partial class HostedRegistration(
             try
             {
                 // An administrator may grant a permission or raise a quota while the host runs.
-                await services.Client.TimeProvider.DelayAsync(pause.Next(), _stop.Token).ConfigureAwait(false);
+                await services.Client.TimeProvider.DelayAsync(pause.Next(), stop.Token).ConfigureAwait(false);
             }
             catch (OperationCanceledException)
             {
@@ -160,18 +160,18 @@ internal sealed partial class HostedRegistration(
         {
             services.Newest[(_instance.Name, _instance.Id)] = this;
             ServiceRegistration registration =
-                await services.Directory.RegisterAsync(_instance, _stop.Token).ConfigureAwait(false);
+                await services.Directory.RegisterAsync(_instance, stop.Token).ConfigureAwait(false);
             Log.Registered(_logger, registration.Path);
             return registration;
         }
-        catch (OperationCanceledException) when (_stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (stop.Token.IsCancellationRequested)
         {
             return null;
         }
         catch (ObjectDisposedException ended)
         {
             _isOver = true;
-            if (!_stop.IsCancellationRequested && !ClientEnd.IsOfEnsemble(services.Client))
+            if (!stop.Token.IsCancellationRequested && !ClientEnd.IsOfEnsemble(services.Client))
                 Log.NotRegistered(_logger, _instance.Id, _instance.Name, LoggedReason.Of(ended));
             return null;
         }

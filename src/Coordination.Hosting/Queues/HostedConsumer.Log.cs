@@ -9,5 +9,9 @@ internal sealed partial class HostedConsumer
         [LoggerMessage(EventIds.ConsumerEnded, LogLevel.Error,
             "The consumer of the queue {Path} failed. This host handles no more items of that queue. {Reason}")]
         public static partial void ConsumerEnded(ILogger logger, Exception? failure, ZPath path, string reason);
+
+        [LoggerMessage(EventIds.ConsumerGoesOn, LogLevel.Warning,
+            "The consumer of the queue {Path} has not ended within the host's ShutdownTimeout. Its items go back.")]
+        public static partial void ConsumerGoesOn(ILogger logger, ZPath path);
     }
 }

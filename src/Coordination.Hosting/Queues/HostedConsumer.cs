@@ -12,7 +12,7 @@ namespace Coordination.Hosting;
 /// stop. Each item has a scope of its own.
 /// </summary>
 internal sealed partial class HostedConsumer(
-    IServiceProvider services, QueueWork work, ConsumerStop stop, ILoggerFactory loggerFactory)
+    IServiceProvider services, QueueWork work, WorkStop stop, ILoggerFactory loggerFactory)
     : IHostedLifecycleService
 {
     private readonly ILogger _logger = LoopLogger.Of<HostedConsumer>(loggerFactory);
@@ -42,6 +42,8 @@ internal sealed partial class HostedConsumer(
     {
         stop.Request();
         await _consuming.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!_consuming.IsCompleted)
+            Log.ConsumerGoesOn(_logger, work.Path);
     }
 
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;

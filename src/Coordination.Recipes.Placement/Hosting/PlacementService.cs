@@ -27,7 +27,8 @@ internal sealed class PlacementService(
         .Placement(path, options.Value, services.GetService<ILoggerFactory>());
 
     public PlacementMember Member => _member ?? throw new InvalidOperationException(
-        $"The host has not joined the placement '{path}' yet: it does when it starts.");
+        $"The host has not joined the placement '{path}' yet: it does when it starts. A hosted service must ask for it "
+        + "while it runs, not in its constructor.");
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -36,8 +37,17 @@ internal sealed class PlacementService(
             _devices.Add(await _member.RegisterAsync(device, cancellationToken).ConfigureAwait(false));
     }
 
-    // If the host has no time to wait for the ensemble, the devices go with the session.
-    public Task StopAsync(CancellationToken cancellationToken) => LeaveAsync().WaitAsync(cancellationToken);
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await LeaveAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // The host has no time to wait for the ensemble. The devices go with the session.
+        }
+    }
 
     private async Task LeaveAsync()
     {

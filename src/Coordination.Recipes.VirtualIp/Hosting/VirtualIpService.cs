@@ -1,3 +1,4 @@
+using Coordination.Recipes.Internal;
 using Coordination.Recipes.VirtualIp.Ownership;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -9,27 +10,45 @@ namespace Coordination.Recipes.VirtualIp.Hosting;
 /// </summary>
 /// <param name="services">The services of the host.</param>
 /// <param name="address">The first address, which is the key of the owner.</param>
-internal sealed class VirtualIpService(IServiceProvider services, string address) : IHostedLifecycleService
+/// <param name="stop">Tells that the host has begun to stop.</param>
+internal sealed class VirtualIpService(IServiceProvider services, string address, WorkStop stop)
+    : IHostedLifecycleService, IDisposable
 {
     private VirtualIpOwner? _owner;
+    private Lazy<Task> _leaving = new(Task.CompletedTask);
+    private CancellationTokenRegistration _told;
 
     // Before any service starts, so that no service has to stop again if the process lacks a capability.
     public Task StartingAsync(CancellationToken cancellationToken)
     {
-        _owner = services.GetRequiredKeyedService<VirtualIpOwner>(address);
+        VirtualIpOwner owner = _owner = services.GetRequiredKeyedService<VirtualIpOwner>(address);
+        _leaving = new Lazy<Task>(() => owner.DisposeAsync().AsTask());
         return Task.CompletedTask;
     }
 
     public Task StartedAsync(CancellationToken cancellationToken)
     {
         _owner?.Begin();
+        _told = stop.Token.Register(() => _ = _leaving.Value);
         return Task.CompletedTask;
     }
 
-    // The address leaves this host before the services that are reached by it stop. If the host has no time to wait,
-    // only the answer of the ensemble is missing.
-    public Task StoppingAsync(CancellationToken cancellationToken) =>
-        _owner is null ? Task.CompletedTask : _owner.DisposeAsync().AsTask().WaitAsync(cancellationToken);
+    // The address leaves this host before the services that are reached by it stop.
+    public async Task StoppingAsync(CancellationToken cancellationToken)
+    {
+        stop.Request();
+        try
+        {
+            await _leaving.Value.WaitAsync(cancellationToken).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // The host has no time to wait. Only the answer of the ensemble is missing.
+        }
+    }
+
+    // In a host that was never stopped, the container disposes the owner and waits for it.
+    public void Dispose() => _told.Dispose();
 
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 

@@ -114,7 +114,9 @@ public static class VirtualIpServiceCollectionExtensions
             ServiceDescriptor.Singleton<IValidateOptions<VirtualIpOptions>, VirtualIpOptionsValidator>());
         services.AddKeyedSingleton(address, (provider, _) => make(provider));
         services.AddSingleton(provider => provider.GetRequiredKeyedService<VirtualIpOwner>(address));
-        return services.AddSingleton<IHostedService>(provider => new VirtualIpService(provider, address));
+        services.TryAddSingleton<WorkStop>();
+        return services.AddSingleton<IHostedService>(
+            provider => new VirtualIpService(provider, address, provider.GetRequiredService<WorkStop>()));
     }
 
     private static OwnerFactory Prepare(IServiceProvider provider, string address, object? clientKey)

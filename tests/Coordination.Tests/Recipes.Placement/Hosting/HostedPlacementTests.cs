@@ -1,4 +1,6 @@
 using Coordination.Recipes.Placement;
+using Coordination.Tests.Client;
+using Coordination.Tests.Client.Scripted;
 using Coordination.Tests.Hosting;
 using Coordination.Transports.InMemory;
 using Microsoft.Extensions.DependencyInjection;
@@ -31,6 +33,22 @@ public sealed class HostedPlacementTests
 
         await host.StopAsync();
         await follower.WaitForAsync(now => !now.UpDevices.Any());
+    }
+
+    [Fact]
+    public void A_host_that_has_no_time_left_stops_without_an_error()
+    {
+        var world = new InMemoryClient();
+        var transport = new ObstructedTransport(world.Ensemble.Transport);
+        ICoordinationClient client = world.ConnectOver(transport);
+        world.Finish(client.Placement("/p").CreateAsync(Racks.Map()));
+        using ServiceProvider services = new ServiceCollection().AddSingleton(client)
+            .AddPlacement("/p", devices: [new DeviceDescription { Id = 3 }]).BuildServiceProvider();
+        var service = services.GetRequiredService<IHostedService>();
+        world.Finish(new ValueTask(service.StartAsync(CancellationToken.None)));
+        transport.Holds = static _ => true;
+
+        Assert.True(service.StopAsync(new CancellationToken(canceled: true)).IsCompletedSuccessfully);
     }
 
     [Fact]

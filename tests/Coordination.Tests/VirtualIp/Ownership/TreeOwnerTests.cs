@@ -1,6 +1,9 @@
+using Coordination.Recipes.Internal;
+using Coordination.Recipes.VirtualIp.Hosting;
 using Coordination.Recipes.VirtualIp.Ownership;
 using Coordination.Testing;
 using Coordination.Work;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Coordination.Tests.VirtualIp.Ownership;
@@ -173,8 +176,36 @@ public sealed class TreeOwnerTests
         }).Ended;
     });
 
+    [Fact]
+    public Task A_host_gives_the_address_up_as_soon_as_any_work_stops_and_need_not_wait() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        simulation.InMemory();
+        await simulation.Spawn("first", async process =>
+        {
+            VirtualIpOwner owner = Create(process, _first, priority: 100, preempts: false);
+            using ServiceProvider host = new ServiceCollection().AddKeyedSingleton("a", owner).BuildServiceProvider();
+            using var stop = new WorkStop();
+            using var service = new VirtualIpService(host, "a", stop);
+            await service.StartingAsync(CancellationToken.None);
+            await service.StartedAsync(CancellationToken.None);
+            await owner.WaitForOwnershipAsync();
+            simulation.Partition(process);
+
+            stop.Request();
+            await process.TimeProvider.DelayAsync(Second / 10);
+
+            Assert.False(_first.HasAddresses);
+            await service.StoppingAsync(new CancellationToken(canceled: true));
+            simulation.Heal(process);
+        }).Ended;
+    });
+
     private static VirtualIpOwner Start(
-        SimulatedProcess process, FakeLink link, int priority = 100, bool preempts = false)
+        SimulatedProcess process, FakeLink link, int priority = 100, bool preempts = false) =>
+        Create(process, link, priority, preempts).Begin();
+
+    private static VirtualIpOwner Create(SimulatedProcess process, FakeLink link, int priority, bool preempts)
     {
         VirtualIpOptions options = new VirtualIpOptions().UseTree(Path, priority, tree =>
         {
@@ -184,6 +215,6 @@ public sealed class TreeOwnerTests
         var arbiter = new TreeArbiter(
             process.Client, Path, options.Tree!, link, logs: null, NullLogger.Instance); // Not null: it was chosen.
         var identity = new VirtualIpIdentity("web", "eth0", ["10.0.0.100/24"]);
-        return new VirtualIpOwner(identity, arbiter, options, process.TimeProvider, NullLogger.Instance).Begin();
+        return new VirtualIpOwner(identity, arbiter, options, process.TimeProvider, NullLogger.Instance);
     }
 }

@@ -39,6 +39,35 @@ public sealed class HostedBalancerTests
     }
 
     [Fact]
+    public async Task No_balancer_takes_clients_while_another_one_drains()
+    {
+        const string Other = "127.0.0.2:0";
+        using var server = new HeldServer();
+        HostApplicationBuilder builder = Hosts.Builder();
+        builder.Services.AddTcpBalancer(Other, Configure).AddTcpBalancer(Address, Configure);
+        using IHost host = builder.Build();
+        await host.StartAsync(Token);
+        using Socket client = await host.Services.GetRequiredKeyedService<TcpBalancer>(Address).ConnectAsync();
+        using Socket served = await server.AcceptAsync();
+        using var patience = new CancellationTokenSource();
+
+        Task stopping = host.StopAsync(patience.Token);
+        await host.Services.GetRequiredKeyedService<TcpBalancer>(Other).WatchAsync(Token).CountAsync(Token);
+
+        Assert.Equal(1, host.Services.GetRequiredKeyedService<TcpBalancer>(Address).ConnectionCount);
+        Assert.All(host.Services.GetServices<IHostedService>(), one => Assert.False(one.StopAsync(Token).IsCompleted));
+        await patience.CancelAsync();
+        await stopping;
+
+        void Configure(TcpBalancerOptions options)
+        {
+            options.Servers.Add(server.Address);
+            options.Check = null;
+            options.DrainTimeout = TimeSpan.FromMinutes(1);
+        }
+    }
+
+    [Fact]
     public async Task Options_out_of_range_stop_the_start()
     {
         HostApplicationBuilder builder = Hosts.Builder();

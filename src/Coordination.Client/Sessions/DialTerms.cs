@@ -67,9 +67,9 @@ internal sealed class DialTerms(SessionSettings settings)
         return Math.Min(times.SilenceLimit * (rounds + 1), Math.Max(times.SilenceLimit, times.ValidFor));
     }
 
-    /// <summary>All transports have failed: draws the delay before the next attempt.</summary>
+    /// <summary>Ends a round in which all transports have failed. Returns the delay before the next one.</summary>
     /// <param name="most">The longest delay.</param>
-    public long DrawDelay(long most)
+    public long EndRound(long most)
     {
         // That server may accept the client's real zxid. But the other transports had to be asked from zero first.
         if (_hasMetReadOnly)

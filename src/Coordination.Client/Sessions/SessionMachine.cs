@@ -313,7 +313,7 @@ internal sealed class SessionMachine
         // While the ensemble may still have the session, several attempts must fit into the time that is left.
         long most = IsUrgent(now) ? _times.HeartbeatEvery : long.MaxValue;
         Phase = SessionPhase.BackingOff;
-        _dialAt = now + _terms.DrawDelay(Math.Min(_settings.MaxReconnectDelay, most));
+        _dialAt = now + _terms.EndRound(Math.Min(_settings.MaxReconnectDelay, most));
     }
 
     private void GoUp(long now, in ConnectResponse answer)

@@ -28,49 +28,34 @@ internal sealed class MapWriter(ICoordinationClient client, PlacementPaths paths
     /// </exception>
     public async ValueTask<int> ReplaceAsync(PlacementMap map, int version, CancellationToken cancellationToken)
     {
-        PlacementMap.ChangeId change = NextChange();
-        byte[] bytes = PlacementMapCodec.Encode(map.Remembering(change));
-        bool mayBeDone = false;
-        var broken = new BrokenConnections();
         int expected = PlantedBugs.IsOn(PlantedPlacementBugs.WritesBlindly) ? -1 : version;
-        while (true)
-        {
-            try
-            {
-                Stat stat = await client.SetAsync(paths.Map, bytes, expected, null, cancellationToken)
-                    .ConfigureAwait(false);
-                return stat.Version;
-            }
-            catch (RequestRejectedException conflict) when (
-                conflict.Code == ErrorCode.BadVersion && mayBeDone
-                && !PlantedBugs.IsOn(PlantedPlacementBugs.ChangesTwice))
-            {
-                if (await IsRememberedAsync(change, version, cancellationToken).ConfigureAwait(false))
-                    return version + 1;
-                throw;
-            }
-            catch (RequestRejectedException busy) when (PassingRefusal.Is(busy))
-            {
-                await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
-            }
-            catch (RequestRejectedException late) when (mayBeDone && late.Code != ErrorCode.BadVersion)
-            {
-                throw LateRefusal.Of(late);
-            }
-            catch (Exception lost) when (lost is OutcomeUnknownException or SessionExpiredException)
-            {
-                mayBeDone |= lost is not SessionExpiredException { MayHaveHappened: false };
-                if (broken.Note(lost, paths.Map, bytes.Length) is { } hopeless)
-                    throw hopeless;
-                await PassingRefusal.PassFailureAsync(client, lost, cancellationToken).ConfigureAwait(false);
-            }
-        }
+        await WriteAsync(
+            map, version, bytes => client.SetAsync(paths.Map, bytes, expected, null, cancellationToken).AsTask(),
+            cancellationToken).ConfigureAwait(false);
+        return version + 1;
     }
 
     /// <summary>Creates the map if there is none.</summary>
     /// <returns>Whether this call has created it.</returns>
     /// <exception cref="OutcomeUnknownException">As for <see cref="ReplaceAsync"/>.</exception>
     public async ValueTask<bool> CreateAsync(PlacementMap map, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await WriteAsync(
+                map, -1, bytes => client.CreateAsync(paths.Map, bytes, cancellationToken: cancellationToken).AsTask(),
+                cancellationToken).ConfigureAwait(false);
+            return true;
+        }
+        catch (RequestRejectedException exists) when (exists.Code == ErrorCode.NodeExists)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Writes over a version, which is -1 for no map. Throws a conflict only if nothing was written.</summary>
+    private async ValueTask WriteAsync(
+        PlacementMap map, int version, Func<byte[], Task> write, CancellationToken cancellationToken)
     {
         PlacementMap.ChangeId change = NextChange();
         byte[] bytes = PlacementMapCodec.Encode(map.Remembering(change));
@@ -80,12 +65,16 @@ internal sealed class MapWriter(ICoordinationClient client, PlacementPaths paths
         {
             try
             {
-                await client.CreateAsync(paths.Map, bytes, cancellationToken: cancellationToken).ConfigureAwait(false);
-                return true;
+                await write(bytes).ConfigureAwait(false);
+                return;
             }
-            catch (RequestRejectedException exists) when (exists.Code == ErrorCode.NodeExists)
+            catch (RequestRejectedException conflict) when (
+                mayBeDone && conflict.Code is ErrorCode.BadVersion or ErrorCode.NodeExists)
             {
-                return mayBeDone && await IsRememberedAsync(change, -1, cancellationToken).ConfigureAwait(false);
+                if (!PlantedBugs.IsOn(PlantedPlacementBugs.ChangesTwice)
+                    && await IsRememberedAsync(change, version, cancellationToken).ConfigureAwait(false))
+                    return;
+                throw;
             }
             catch (RequestRejectedException busy) when (PassingRefusal.Is(busy))
             {
@@ -109,18 +98,9 @@ internal sealed class MapWriter(ICoordinationClient client, PlacementPaths paths
         PlacementMap.ChangeId change, int version, CancellationToken cancellationToken)
     {
         var newest = new ReadOptions { Consistency = ReadConsistency.Linearizable };
-        ZNode znode;
-        try
-        {
-            znode = await RepeatedCall.UntilAnsweredAsync(
-                client, token => client.GetAsync(paths.Map, newest, token), PassingRefusal.Is, cancellationToken)
-                .ConfigureAwait(false);
-        }
-        catch (RequestRejectedException late)
-        {
-            throw LateRefusal.Of(late);
-        }
-
+        ZNode znode = await LateRefusal.GuardAsync(RepeatedCall.UntilAnsweredAsync(
+            client, token => client.GetAsync(paths.Map, newest, token), PassingRefusal.Is, cancellationToken))
+            .ConfigureAwait(false);
         PlacementMap now = PlacementMapCodec.Decode(znode.Data.Span);
         if (now.Changes.Contains(change))
             return true;

@@ -119,17 +119,8 @@ internal sealed class ItemCompletion(
         }
     }
 
-    private async ValueTask<bool> IsGoneAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await RepeatedCall.UntilAnsweredAsync(
-                client, token => client.ExistsAsync(item, options: null, token), PassingRefusal.Is, cancellationToken)
-                .ConfigureAwait(false) is null;
-        }
-        catch (RequestRejectedException late)
-        {
-            throw LateRefusal.Of(late);
-        }
-    }
+    private async ValueTask<bool> IsGoneAsync(CancellationToken cancellationToken) =>
+        await LateRefusal.GuardAsync(RepeatedCall.UntilAnsweredAsync(
+            client, token => client.ExistsAsync(item, options: null, token), PassingRefusal.Is, cancellationToken))
+            .ConfigureAwait(false) is null;
 }

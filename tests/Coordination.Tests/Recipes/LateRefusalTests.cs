@@ -40,6 +40,19 @@ public sealed class LateRefusalTests
         AssertUnknown(() => cluster.ChangeAsync(map => map.With(DeviceStanding.Out, 3)).AsTask(), IsWrite, mayWrite);
     }
 
+    [Fact]
+    public void The_update_of_a_device_is_unknown_and_its_old_description_stays()
+    {
+        PlacementCluster cluster = _client.Placement("/p");
+        _world.Finish(cluster.CreateAsync(Racks.Map(groups: 16)));
+        var before = new DeviceDescription { Id = 1 };
+        DeviceRegistration device = _world.Finish(_world.Finish(cluster.JoinAsync()).RegisterAsync(before));
+
+        AssertUnknown(() => device.UpdateAsync(new DeviceDescription { Id = 1 }).AsTask(), IsWrite, mayWrite: false);
+
+        Assert.Same(before, device.Description);
+    }
+
     [Theory, InlineData(1, false), InlineData(1, true), InlineData(2, false)]
     public void The_completion_of_an_item_is_unknown(int attempt, bool mayWrite)
     {

@@ -1,3 +1,4 @@
+using Coordination.Recipes.ConfigSubscriptions;
 using Coordination.Tests.Hosting;
 using Coordination.Transports.InMemory;
 using Coordination.Transports.Raft;
@@ -49,6 +50,22 @@ public sealed class OwnEnsembleTests : IDisposable
         await ensemble.DisposeAsync();
 
         Assert.Equal(HealthStatus.Degraded, (await health.CheckHealthAsync(Stop)).Status);
+        await host.StopAsync(Stop);
+    }
+
+    [Fact]
+    public async Task A_failed_load_can_be_repeated_with_the_same_builder()
+    {
+        HostApplicationBuilder builder = Hosts.Builder();
+        builder.AddCoordination(c => c.UseRaft(options => options.Directory = _directory));
+        await Assert.ThrowsAsync<ConfigMissingException>(
+            async () => await builder.AddCoordinationConfigurationAsync("/a.yml", cancellationToken: Stop));
+
+        await builder.AddCoordinationConfigurationAsync("/a.yml", options => options.Optional = true, Stop);
+        using IHost host = builder.Build();
+        await host.StartAsync(Stop);
+
+        Assert.Equal(1, host.Services.GetRequiredService<RaftReplica>().Ensemble.SessionCount);
         await host.StopAsync(Stop);
     }
 

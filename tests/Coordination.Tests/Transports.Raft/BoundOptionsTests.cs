@@ -20,15 +20,15 @@ public sealed class BoundOptionsTests
 
     /// <summary>The binder skips them silently. Each replica would be an ensemble of its own.</summary>
     [Theory]
-    [InlineData("Peers:0=1=a:7101")]
-    [InlineData("Peers:0=1=a:7101", "PeerSecret=", "AllowUnauthenticatedPeers=true")]
-    [InlineData("Peers:0:Id=1", "Peers:0:Host=a:7101")]
-    [InlineData("Members:0:Id=1", "Members:0:Address=a:7101")]
-    public void Members_in_another_form_are_refused(params string[] settings)
+    [InlineData("PeerSecret", "Peers:0=1=a:7101")]
+    [InlineData("AllowUnauthenticatedPeers", "Peers:0=1=a:7101", "PeerSecret=", "AllowUnauthenticatedPeers=true")]
+    [InlineData("PeerSecret", "Peers:0:Id=1", "Peers:0:Host=a:7101")]
+    [InlineData("PeerSecret", "Members:0:Id=1", "Members:0:Address=a:7101")]
+    public void Members_in_another_form_are_refused(string named, params string[] settings)
     {
         OptionsValidationException error = Assert.Throws<OptionsValidationException>(Bind(settings).Validate);
 
-        Assert.StartsWith("Peers is empty, although ", error.Message, StringComparison.Ordinal);
+        Assert.StartsWith($"Peers is empty, although {named}", error.Message, StringComparison.Ordinal);
     }
 
     private static RaftReplicaOptions Bind(params string[] settings)

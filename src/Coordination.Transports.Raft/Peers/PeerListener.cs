@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Coordination.Internal;
+using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
 using Microsoft.Extensions.Logging;
@@ -119,7 +120,7 @@ internal sealed class PeerListener : IDisposable
             var slow = new SlowMessages(_self, peer.ReplicaId, _links.Tick, _links.Time, _links.Logger);
             input = new PeerInput(
                 new PeerReader(stream, slow), message => Hand(socket, peer, message), Close, _scheduler);
-            watch = _links.Time.CreateOwnTimer(_ => input.Watch(), null, _links.Tick, _links.Tick);
+            watch = _links.Time.CreateOwnTimer(_ => input.Watch(), null, _links.Tick, _links.Tick, TickThread.Instance);
         }
         catch (Exception error)
         {

@@ -337,7 +337,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         Lull? lull = IsAlone && _options.Snapshots.ShareInLull is not null
             ? new Lull(Ensemble.Counters, parts.OnLull) : null;
         TimeSpan interval = IsAlone ? Lull.Interval : _options.Tick;
-        _ticks = _options.TimeProvider.CreateOwnTimer(OnTick, null, IsAlone ? interval : TimeSpan.Zero, interval);
+        _ticks = _options.TimeProvider.CreateOwnTimer(
+            OnTick, null, IsAlone ? interval : TimeSpan.Zero, interval, TickThread.Instance);
         if (IsAlone)
             parts.Core.Post(tick);
 
@@ -347,8 +348,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
                 parts.Core.PostUrgently(tick);
             parts.Watch.Look(interval);
             lull?.Look(parts.Watch.WaitsForDisk);
-            if (_log?.Breakage is { } breakage)
-                Fail(breakage); // Without writes, the writer would never notice it.
+            if (_log?.Breakage is { } breakage) // Without writes, the writer would never notice it.
+                _scheduler.PostApart(new ActionWorkItem(() => Fail(breakage))); // It waits for the ensemble.
         }
     }
 

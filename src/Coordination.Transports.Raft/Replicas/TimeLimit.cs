@@ -13,7 +13,8 @@ internal static class TimeLimit
             static ended => ((Completion<bool>)ended!).TrySetResult(false), // Not null: it is the state.
             ended,
             limit,
-            Timeout.InfiniteTimeSpan);
+            Timeout.InfiniteTimeSpan,
+            TickThread.Instance);
         await using (late.ConfigureAwait(false))
         {
             begin(ended);

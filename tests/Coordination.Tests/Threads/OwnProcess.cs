@@ -38,4 +38,19 @@ internal static class OwnProcess
             process.Kill();
         }
     }
+
+    /// <summary>As <see cref="RunAsync"/>. The process is told an empty directory.</summary>
+    public static async Task RunInDirectoryAsync(
+        CancellationToken cancellationToken, [CallerFilePath] string file = "", [CallerMemberName] string test = "")
+    {
+        DirectoryInfo directory = Directory.CreateTempSubdirectory("coordination-own-process-");
+        try
+        {
+            await RunAsync([directory.FullName], cancellationToken, file, test);
+        }
+        finally
+        {
+            directory.Delete(recursive: true);
+        }
+    }
 }

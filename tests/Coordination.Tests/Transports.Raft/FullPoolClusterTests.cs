@@ -17,15 +17,7 @@ public sealed class FullPoolClusterTests
             return;
         }
 
-        DirectoryInfo directory = Directory.CreateTempSubdirectory("coordination-full-pool-");
-        try
-        {
-            await OwnProcess.RunAsync([directory.FullName], TestContext.Current.CancellationToken);
-        }
-        finally
-        {
-            directory.Delete(recursive: true);
-        }
+        await OwnProcess.RunInDirectoryAsync(TestContext.Current.CancellationToken);
     }
 
     private static void WorkInFullPool(string folder)

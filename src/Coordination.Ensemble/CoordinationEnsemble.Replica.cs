@@ -78,13 +78,8 @@ public sealed partial class CoordinationEnsemble
     internal void ExpectHeardElsewhere(TimeSpan patience) =>
         Change(state => state.Sessions.HeardElsewhere = patience);
 
-    /// <summary>See <see cref="ServedSessions.LetGo"/>. Returns false if the exclusion is not free in time.</summary>
-    internal bool TryLetGo(IEnumerable<(AttachSessionRequest Attach, Zxid Zxid)> moved, TimeSpan longestWait) =>
-        TryChange(longestWait, state =>
-    {
-        foreach ((AttachSessionRequest attach, Zxid zxid) in moved)
-            state.Sessions.LetGo(attach, zxid);
-    });
+    /// <inheritdoc cref="ServedSessions.AnnounceMove" />
+    internal void AnnounceMove(in AttachSessionRequest attach, Zxid zxid) => _state.Sessions.AnnounceMove(attach, zxid);
 
     /// <summary>Serves clients, if it may and does not yet. The outage counts against no session.</summary>
     /// <returns>Whether it began.</returns>
@@ -136,17 +131,25 @@ public sealed partial class CoordinationEnsemble
     /// Proposes the end of other replicas' sessions whose time-out has passed since their replica went silent.
     /// </summary>
     /// <param name="silenceOf">For how long a replica has been silent.</param>
-    internal void ExpireSessionsOf(Func<byte, TimeSpan> silenceOf) => Change(state =>
+    /// <param name="proposed">The sessions with an end that waits in the log. The call updates the set.</param>
+    internal void ExpireSessionsOf(Func<byte, TimeSpan> silenceOf, HashSet<(SessionId, int Attach)> proposed) =>
+        Change(state =>
     {
         if (state.IsOneOfSeveral && !state.IsProven)
             return; // Another replica may lead by now, and this command could still reach it.
-        SessionRecord[] over =
+        (SessionId, int)[] over =
         [
             .. state.Tree.Sessions.Where(session => session.Replica != state.Options.Replica
-                && silenceOf(session.Replica).TotalMilliseconds > session.TimeoutMs),
+                && silenceOf(session.Replica).TotalMilliseconds > session.TimeoutMs)
+                .Select(static session => (session.Id, session.Attach)),
         ];
-        foreach (SessionRecord session in over)
-            state.TryPropose(ServingState.CommandOf(new ExpireSessionRequest(session.Id, session.Attach)));
+        proposed.IntersectWith(over);
+        foreach ((SessionId id, int attach) in over)
+        {
+            if (!proposed.Contains((id, attach))
+                && state.TryPropose(ServingState.CommandOf(new ExpireSessionRequest(id, attach))))
+                proposed.Add((id, attach));
+        }
     });
 
     /// <summary>The sessions that were last opened or resumed on a replica.</summary>

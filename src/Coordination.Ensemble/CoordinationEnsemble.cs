@@ -230,7 +230,7 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
         else if (origin is LoggedWrite { EndsSession: false } write)
             write.Connection.Requests.OnDecided(write, new(state.Tree.LastZxid, ErrorCode.ThrottledOp, null));
         else if (origin is LoggedWrite { Connection: { Phase: ConnectionPhase.Open } closing })
-            state.Sessions.EndSoon(closing);
+            closing.CloseAndEndSoon();
         else if (origin is EnsembleConnection { Phase: ConnectionPhase.Open, RemembersAnswers: false } thirdParty)
             RequestRouter.SendAway(thirdParty);
         else if (origin is EnsembleConnection { Phase: ConnectionPhase.Open } syncing)
@@ -318,6 +318,7 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
     {
         try
         {
+            _state.Sessions.LetMovedGo();
             if (!_state.MayAnswer && HasOrigin(batch))
                 _state.MayServeOrLetGo(); // The process may have stood still since the requests came.
             ComingRequests.Tell(_state.Tree, batch);

@@ -57,6 +57,7 @@ internal sealed class ServingState
         Changes = new ChangeLog(tree.LastZxid, options.Limits.LoggedChanges, options.Limits.LoggedBytes);
         CatchUps = new CatchUpThrottle(options.CaughtUpAtOnce);
         Sessions = new ServedSessions(this);
+        Handshakes = new Handshakes(this);
         Held = new HeldRequests(this);
     }
 
@@ -91,6 +92,8 @@ internal sealed class ServingState
     public CatchUpThrottle CatchUps { get; }
 
     public ServedSessions Sessions { get; }
+
+    public Handshakes Handshakes { get; }
 
     public ConnectionRegistry Connections { get; }
 
@@ -235,10 +238,12 @@ internal sealed class ServingState
 
     /// <summary>Whether a request may be answered at once. Costs nothing if there is one replica.</summary>
     public bool MayAnswer => !IsOneOfSeveral || IsSuspended
-        || Options.TimeProvider.GetTimestamp() <= Math.Min(Volatile.Read(ref ServesUntil), Held.BeginAt);
+        || (Options.TimeProvider.GetTimestamp() <= Math.Min(Volatile.Read(ref ServesUntil), Held.BeginAt)
+            && !Sessions.HasAnnouncedMoves); // In this order: a move is announced before the proof that follows it.
 
     /// <summary>
-    /// Whether clients may stay connected. If not, all are disconnected: call <see cref="Wake"/> when the gate is left.
+    /// Whether clients may stay connected. If not, all are disconnected. Those of moved sessions are disconnected in
+    /// any case, so check a connection afterwards. Call <see cref="Wake"/> when the gate is left.
     /// </summary>
     public bool MayServeOrLetGo()
     {
@@ -250,6 +255,7 @@ internal sealed class ServingState
             return false;
         }
 
+        Sessions.LetMovedGo();
         Held.OnRequest();
         return true;
     }

@@ -76,12 +76,14 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
 
     public void Connect(in ConnectRequest request)
     {
-        SessionPassword fresh = State.Sessions.DrawPassword();
+        SessionPassword fresh = State.Handshakes.DrawPassword();
         EnsembleConnection? woken;
         lock (State.Gate)
         {
-            if (Phase != ConnectionPhase.Closed && State.MayServeOrLetGo())
+            if (StaysConnected())
                 Open(request, fresh);
+            if (State is { IsSuspended: true, Failure: null })
+                State.Sessions.HearReturning(request);
             woken = State.TakeWoken();
         }
 
@@ -182,20 +184,19 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
 
     public bool TryProveAlive()
     {
+        bool isProven;
         EnsembleConnection? woken;
         lock (State.Gate)
         {
-            if (Phase == ConnectionPhase.Open && !IsReadOnly && State.MayServeOrLetGo())
-            {
+            isProven = Phase == ConnectionPhase.Open && !IsReadOnly && StaysConnected();
+            if (isProven)
                 State.Sessions.MarkHeard(Session!); // Not null: it is open.
-                return true;
-            }
-
             woken = State.TakeWoken();
         }
 
-        State.Wake(woken);
-        return false;
+        if (woken is not null)
+            State.Wake(woken);
+        return isProven;
     }
 
     /// <summary>As <see cref="TryHear"/>, from outside of the gate.</summary>
@@ -259,9 +260,7 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
     {
         if (HasSeen > State.Tree.LastZxid)
         {
-            // Its client comes from another ensemble, or has seen changes that this one has lost.
-            State.Counters.RefusedConnections++;
-            Close(CloseReason.Refused);
+            State.Handshakes.RefuseAhead(this);
             return;
         }
 
@@ -299,7 +298,7 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
 
     /// <summary>
     /// Closes the connection. Its client gets what waits already, then the reason. The session stands until it is
-    /// closed or expires.
+    /// closed or expires. Parked requests are dropped, except for the end of the session.
     /// </summary>
     public void Close(CloseReason why)
     {
@@ -308,6 +307,8 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         Phase = ConnectionPhase.Closed;
         if (State.Failure is null) // After a failure the table may be half changed.
             State.Watches.DisarmAll(this);
+        if (Session is { IsReadOnly: false } ending && Requests.HasParkedClose())
+            State.Sessions.EndSoon(ending); // Many clients do not wait for the answer.
         Requests.Clear();
         if (Session is { } session && session.Connection == this)
             session.Connection = null;
@@ -317,12 +318,19 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         State.Enqueue(this, new OutboundItem(why));
     }
 
+    /// <summary>The log has no room for the end of its session. The outcome is unknown to the client.</summary>
+    public void CloseAndEndSoon()
+    {
+        State.Sessions.EndSoon(Session!); // Not null: requests are taken while it is open.
+        Close(CloseReason.Disconnected);
+    }
+
     /// <summary>
     /// Notes a sign of life. False if the connection takes no request. Wake the woken connections afterwards.
     /// </summary>
     public bool TryHear()
     {
-        if (Phase == ConnectionPhase.Closed || !State.MayServeOrLetGo())
+        if (!StaysConnected())
             return false;
         if (Session is { } session && !PlantedBugs.IsOn(PlantedBugs.RequestsAreNoSignOfLife))
             State.Sessions.MarkHeard(session);
@@ -337,15 +345,17 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         Phase == ConnectionPhase.Open && Requests.IsEmpty && IsIdentified && State.MayAnswer
         && (!Outbox.IsScheduled || PlantedBugs.IsOn(PlantedBugs.OvertakesEvents));
 
+    private bool StaysConnected() => State.MayServeOrLetGo() && Phase != ConnectionPhase.Closed;
+
     private void Open(in ConnectRequest request, SessionPassword fresh)
     {
         if (Phase != ConnectionPhase.Accepted)
             throw new InvalidOperationException("A connection can ask for a session only once.");
         Phase = ConnectionPhase.Connecting;
         if (State.IsSuspended)
-            State.Sessions.OpenReadOnly(this, request, fresh);
+            State.Handshakes.OpenReadOnly(this, request, fresh);
         else
-            State.Sessions.Open(this, request, fresh);
+            State.Handshakes.Open(this, request, fresh);
     }
 
     // A read that is refused costs nothing when it is made again.

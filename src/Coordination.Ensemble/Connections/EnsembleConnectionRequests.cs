@@ -239,6 +239,10 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         ReleaseParked();
     }
 
+    /// <summary>Whether the client has asked to close its session, and that request was not taken yet.</summary>
+    public bool HasParkedClose() =>
+        _parked?.Any(static parked => parked is WaitingRequest<CloseSessionRequest>) == true;
+
     /// <summary>Takes the parked requests that may be taken now.</summary>
     public void ReleaseParked()
     {

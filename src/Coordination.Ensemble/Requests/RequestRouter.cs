@@ -98,7 +98,7 @@ internal static class RequestRouter
         bool isBusy = state.Log.IsBusy;
         answer = isBusy ? new Answer<Response>(state.Tree.LastZxid, ErrorCode.ThrottledOp, null) : default;
         if (isBusy && endsSession)
-            state.Sessions.EndSoon(connection);
+            connection.CloseAndEndSoon();
         else if (isBusy && !connection.RemembersAnswers)
             SendAway(connection);
         if (isBusy)

@@ -25,7 +25,7 @@ internal sealed class ServedSession(SessionId id, int timeoutMs) : IIndexed
     /// <summary>Its connection; null while it has none.</summary>
     public EnsembleConnection? Connection { get; set; }
 
-    /// <summary>Whether its client has closed it, and the log had no room for that.</summary>
+    /// <summary>Whether its client has closed it, and the log has not taken that request.</summary>
     public bool IsEnding { get; set; }
 
     /// <summary>Whether it was heard from since the last tick, which then says when.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Coordination.Ensemble.Connections;
 using Coordination.Internal;
 using Coordination.Requests;
@@ -15,21 +16,15 @@ namespace Coordination.Ensemble.Sessions;
 /// </summary>
 internal sealed class ServedSessions
 {
-    /// <summary>The high byte of a session's id says which replica gave it.</summary>
-    private const int ReplicaAt = 56;
-
-    // No replica has this number, so these sessions are in no tree.
-    private const long OfReaders = SessionTable.ReservedReplica;
-
     private readonly ServingState _state;
     private readonly Dictionary<SessionId, ServedSession> _sessions = [];
     private readonly SessionClock _clock;
     private readonly SessionExpiry _expiry;
-    private long _readers;
 
     // Sessions that move to other replicas by commands that are committed but not applied here yet, with the zxid of
     // the last such command. The tree may not have the session yet, so it cannot say which password is right.
     private readonly Dictionary<(SessionId Session, SessionPassword Password), Zxid> _leaving = [];
+    private readonly ConcurrentQueue<(AttachSessionRequest Attach, Zxid Zxid)> _announced = new();
 
     public ServedSessions(ServingState state)
     {
@@ -51,87 +46,30 @@ internal sealed class ServedSessions
 
     public int Count => _sessions.Count;
 
+    /// <summary>Whether <see cref="LetMovedGo"/> must run before a client is heard.</summary>
+    public bool HasAnnouncedMoves => !_announced.IsEmpty;
+
     /// <summary>Each session, and how long it stands if it is not heard from again.</summary>
     public IEnumerable<(SessionId Session, TimeSpan ExpiresIn)> Remaining => _sessions.Values.Select(session =>
         (session.Id, TimeSpan.FromMilliseconds(_expiry.RemainingMs(session))));
 
-    /// <summary>A password that nobody can guess.</summary>
-    public SessionPassword DrawPassword()
-    {
-        Span<byte> bytes = stackalloc byte[SessionPassword.Length];
-        _state.Options.DrawRandom(bytes);
-        return new SessionPassword(bytes);
-    }
-
     public void MarkHeard(ServedSession session) => _expiry.MarkHeard(session);
 
-    /// <summary>Opens a session for a connection, or resumes one.</summary>
-    public void Open(EnsembleConnection connection, in ConnectRequest request, SessionPassword fresh)
-    {
-        // A server that is behind its client would show it the past (SURFACE.md §1.6). If the log orders later, the
-        // server has caught up when the session is resumed: see EnsembleConnection.OnOpened.
-        connection.HasSeen = request.LastZxidSeen;
-        bool isBehind = _state.OrdersAtOnce && request.LastZxidSeen > _state.Tree.LastZxid;
-        bool isNew = request.Session == SessionId.None;
-        int mostSessions = _state.Options.Limits.Sessions;
-        bool isTooMany = isNew && Count >= mostSessions;
-        if (isTooMany)
-            _state.Refusals.AddSession(mostSessions);
-        if (isTooMany || isBehind)
-        {
-            _state.Counters.RefusedConnections++;
-            connection.Close(CloseReason.Refused);
-            return;
-        }
-
-        if (!_state.OrdersAtOnce)
-            HearReturning(request);
-        if (!_state.OrdersAtOnce && _state.Log.IsBusy)
-        {
-            connection.Close(CloseReason.Unreachable); // Another server may have room.
-            return;
-        }
-
-        byte replica = _state.Options.Replica;
-        bool remembers = connection.RemembersAnswers && !PlantedBugs.IsOn(PlantedBugs.RetryIsDoneAgain);
-        IRequest body = isNew
-            ? new CreateSessionRequest(fresh, Granted(request.TimeoutMs), replica, remembers)
-            : new AttachSessionRequest(request.Session, request.Password, replica);
-        Command command = ServingState.CommandOf(body);
-        if (_state.TryCommit(command, connection, out Answer<Response> answer))
-            OnApplied(command, answer, connection);
-    }
-
     /// <summary>
-    /// Opens a session that can only read, for a connection that accepts it: there is no quorum that could open
-    /// another. A client keeps the session that it has, if this replica knows it. It stands until the other replicas
-    /// end it.
+    /// A returning client is alive, even if the log cannot resume its session. Its leases are not extended by that.
     /// </summary>
-    public void OpenReadOnly(EnsembleConnection connection, in ConnectRequest request, SessionPassword fresh)
+    public void HearReturning(in ConnectRequest request)
     {
-        SessionRecord? known = null;
-        bool isUnknown = request.Session != SessionId.None
-            && (!_state.Tree.TryGetSession(request.Session, out known) || known.Password != request.Password);
-        if (isUnknown && request.Session.Value >>> ReplicaAt == OfReaders)
+        if (_sessions.TryGetValue(request.Session, out ServedSession? session) && !session.IsEnding
+            && _state.Tree.TryGetSession(request.Session, out SessionRecord? known)
+            && known.Password == request.Password)
         {
-            connection.OnSessionGone(); // Only the replica that opened it knew it.
-            return;
+            _expiry.Renew(session);
         }
-
-        if (isUnknown || !request.AcceptsReadOnly || !_state.ServesReaders
-            || request.LastZxidSeen > _state.Tree.LastZxid)
-        {
-            connection.Close(CloseReason.Unreachable); // Another server may have a quorum, or know more.
-            return;
-        }
-
-        HearReturning(request);
-        SessionId id = known?.Id ?? new SessionId((OfReaders << ReplicaAt) | ++_readers);
-        int timeoutMs = known?.TimeoutMs ?? Granted(request.TimeoutMs);
-        var session = new ServedSession(id, timeoutMs) { IsReadOnly = true };
-        _expiry.Add(session);
-        connection.OnOpened(session, known?.Password ?? fresh, remembersAnswers: false);
     }
+
+    /// <summary>Begins the time-out of a connection that can only read.</summary>
+    public void AddReader(ServedSession reader) => _expiry.Add(reader);
 
     /// <summary>A connection that could only read is over.</summary>
     public void Forget(ServedSession reader) => _expiry.Remove(reader);
@@ -245,22 +183,32 @@ internal sealed class ServedSessions
     }
 
     /// <summary>
-    /// A client closes its session, and the log has no room for that: the session is closed as soon as there is some.
-    /// The client is told that the outcome is unknown.
+    /// A client has asked to close its session, and the log has not taken that. The session is closed as soon as the
+    /// log has room.
     /// </summary>
-    public void EndSoon(EnsembleConnection connection)
+    public void EndSoon(ServedSession session)
     {
-        ServedSession session = connection.Session!; // Not null: requests are taken while it is open.
-        connection.Close(CloseReason.Disconnected);
         session.IsEnding = true;
         _expiry.MakeDue(session);
     }
 
     /// <summary>
-    /// A session moves to another replica by a command that is committed but not applied yet. Its client is
-    /// disconnected, and none is served until the command is applied. With the wrong password it moves nothing.
+    /// Notes that a committed command moves a session to another replica. Call it outside of the gate, which a long
+    /// command may keep for seconds.
     /// </summary>
-    public void LetGo(in AttachSessionRequest attach, Zxid zxid)
+    public void AnnounceMove(in AttachSessionRequest attach, Zxid zxid) => _announced.Enqueue((attach, zxid));
+
+    /// <summary>
+    /// Disconnects the sessions with an announced move. They are not served until its command is applied. A command
+    /// with the wrong password moves nothing.
+    /// </summary>
+    public void LetMovedGo()
+    {
+        while (_announced.TryDequeue(out (AttachSessionRequest Attach, Zxid Zxid) move))
+            LetGo(move.Attach, move.Zxid);
+    }
+
+    private void LetGo(in AttachSessionRequest attach, Zxid zxid)
     {
         if (zxid <= _state.Tree.LastZxid)
             return; // The command was applied meanwhile, and the session may have come back.
@@ -311,28 +259,8 @@ internal sealed class ServedSessions
     /// </summary>
     private static int TickOf(TimeSpan shortest) => (int)Math.Clamp(shortest.TotalMilliseconds / 10, 5, 100);
 
-    private int Granted(int askedMs)
-    {
-        TimeSpan shortest = _state.Options.MinSessionTimeout;
-        TimeSpan longest = _state.Options.MaxSessionTimeout;
-        return Math.Clamp(askedMs, (int)shortest.TotalMilliseconds, (int)longest.TotalMilliseconds);
-    }
-
     private static bool SaysRemembered(bool isRemembered) =>
         isRemembered || PlantedBugs.IsOn(PlantedBugs.RetryIsDoneAgain);
-
-    /// <summary>
-    /// A returning client is alive, even if the log cannot resume its session. Its leases are not extended by that.
-    /// </summary>
-    private void HearReturning(in ConnectRequest request)
-    {
-        if (_sessions.TryGetValue(request.Session, out ServedSession? session) && !session.IsEnding
-            && _state.Tree.TryGetSession(request.Session, out SessionRecord? known)
-            && known.Password == request.Password)
-        {
-            _expiry.Renew(session);
-        }
-    }
 
     private void OnCreated(in CreateSessionRequest create, CreateSessionResponse made, EnsembleConnection? opener)
     {

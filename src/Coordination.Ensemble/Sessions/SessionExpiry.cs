@@ -65,11 +65,14 @@ internal sealed class SessionExpiry(int tickMs)
 
     /// <summary>
     /// Ends an outage of the replica. A session that the outage has disconnected counts as heard now. The silence of
-    /// the others continues, or repeated outages would keep the session of a dead client for ever.
+    /// the others continues, or repeated outages would keep the session of a dead client for ever. A session that its
+    /// client has closed is due at once.
     /// </summary>
     public void Continue(ServedSession session)
     {
-        if (session.SilentTicks is { } silent)
+        if (session.IsEnding)
+            MakeDue(session);
+        else if (session.SilentTicks is { } silent)
             Move(session, _now - Math.Min(silent, session.TimeoutTicks - 1));
         else
             Renew(session);

@@ -219,6 +219,7 @@ internal sealed class ApplierActor(
         _timeMs = restored.Tree.LastTimeMs;
         ensemble.Install(restored.Tree);
         snapshots.OnInstalled(restored.Header);
+        standing.OnInstalled();
         standing.OnTermApplied(position.Term);
         EndSyncs();
     }

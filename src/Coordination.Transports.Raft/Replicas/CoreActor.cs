@@ -272,7 +272,6 @@ internal sealed class CoreActor(
                 break;
             case RaftOutput.Apply apply:
                 Settle(apply.Entries.Span);
-                exchanges.LetGo();
                 parts.Applier.Take(apply.Entries);
                 break;
             case RaftOutput.ReadReady ready when _syncs.Remove(ready.Token, out object? origin):

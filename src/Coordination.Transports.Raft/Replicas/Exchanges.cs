@@ -16,7 +16,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </summary>
 /// <remarks>
 /// The entries that were committed at that time may have moved sessions to other replicas. So a proof counts only when
-/// this replica has disconnected these sessions. Applying the entries may take longer, but only up to a limit, because
+/// the ensemble has been told of these moves. Applying the entries may take longer, but only up to a limit, because
 /// clients would read ever older data. A replica that returns must first apply all that it has missed. Only the
 /// core's thread uses this class.
 /// </remarks>
@@ -50,7 +50,6 @@ internal sealed class Exchanges(
     // The last index seen at each tick, back to the longest lag.
     private readonly Queue<(long At, long Seen)> _history = new();
 
-    private readonly List<Move> _moved = [];
     private readonly BriefWaits _waits = new(patience / 40); // Half a tick.
     private readonly SleepGuard _sleeps = new(ensemble.Held, (long)(patience.TotalSeconds * time.TimestampFrequency));
     private int _ticks = TicksBetweenFollowers - 1; // So the links are connected before the replica serves.
@@ -75,7 +74,6 @@ internal sealed class Exchanges(
         while (now - _history.Peek().At > LongestLag * _patience)
             _leastApplied = Math.Max(_leastApplied, _history.Dequeue().Seen);
         _waits.OnTick();
-        LetGo();
         Settle();
         if (core.Leader == 0 && core.Members.IsVoter(self))
             return;
@@ -165,24 +163,8 @@ internal sealed class Exchanges(
     {
         if (origin.Replica != self && origin.Replica != 0
             && CommandCodec.TryReadAttach(entry.Payload[EntryOrigin.Length..], out AttachSessionRequest attach))
-            _moved.Add(new Move(entry.Index, attach, cluster.ZxidAt(entry.Index)));
+            ensemble.AnnounceMove(attach, cluster.ZxidAt(entry.Index));
         _seen = entry.Index;
-    }
-
-    /// <summary>
-    /// Disconnects the sessions that committed entries move to other replicas, before these entries are applied. If the
-    /// ensemble is busy, a later tick does it.
-    /// </summary>
-    public void LetGo()
-    {
-        if (_moved.Count == 0)
-            return;
-
-        // Applying disconnects them too. So proofs go on counting even if the core never gets the ensemble.
-        _moved.RemoveAll(move => move.Index <= Applied().Index);
-        if (_moved.Count > 0
-            && _waits.Try(wait => ensemble.TryLetGo(_moved.Select(move => (move.Request, move.Zxid)), wait)))
-            _moved.Clear();
     }
 
     private void Prove(RaftCore core, long commit)
@@ -206,7 +188,7 @@ internal sealed class Exchanges(
         if (applied.Index < _leastApplied || applied.Index < _missed)
             return;
         while (_awaited.TryPeek(out (long ProvenAt, long Commit) next) && next.Commit <= _seen
-            && (_moved.Count == 0 || next.Commit < _moved[0].Index) && TryServeUntil(next.ProvenAt + _patience))
+            && TryServeUntil(next.ProvenAt + _patience))
             _awaited.Dequeue();
     }
 
@@ -243,7 +225,4 @@ internal sealed class Exchanges(
             (Answered: _answered, Self: self, Now),
             static (known, voter) => voter == known.Self ? known.Now : known.Answered[voter]);
     }
-
-    /// <summary>A committed entry that moves a session to another replica.</summary>
-    private readonly record struct Move(long Index, AttachSessionRequest Request, Zxid Zxid);
 }

@@ -10,6 +10,11 @@ namespace Coordination.Transports.Raft.Replicas;
 /// (<see cref="Exchanges"/>). So the leader ends a session when its time-out has passed after that, unless the session
 /// has moved to another replica.
 /// </summary>
+/// <remarks>
+/// Silence counts only while this replica leads and runs. It adds up over pauses and terms, or recurring elections
+/// would keep the locks of a dead replica for ever. That is safe, because a disconnected client needs a new attachment,
+/// and each attachment ends the silence. Terms add up only after one of them has counted twice the patience.
+/// </remarks>
 /// <param name="time">The clock.</param>
 /// <param name="patience">The length of the silence after which a replica has disconnected its clients.</param>
 /// <param name="logger">See <see cref="StrandedSessions"/>.</param>
@@ -18,12 +23,14 @@ internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience, ILogg
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly long[] _heard = new long[byte.MaxValue + 1];
+    private readonly Silence[] _silences = new Silence[byte.MaxValue + 1];
+    private readonly HashSet<(SessionId, int Attach)> _proposed = [];
 
     // A longer gap between two ticks is a pause of this process. Ticks may be longer than the interval; the patience is
     // 50 ticks.
     private readonly TimeSpan _pause = patience / 10 > Interval ? patience / 10 : Interval;
     private readonly StrandedSessions _stranded = new(logger);
-    private long _leadingSince;
+    private long _countingSince;
     private long _looked;
     private long _asked;
 
@@ -44,16 +51,28 @@ internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience, ILogg
     /// <inheritdoc cref="StrandedSessions.OnUnreachable" />
     public void OnUnreachable(byte replica) => _stranded.OnUnreachable(replica);
 
-    /// <summary>Notes that this replica leads. The silence of the others is counted from here on.</summary>
+    /// <summary>Notes that this replica leads.</summary>
     public void OnLeading()
     {
-        _leadingSince = time.GetTimestamp();
+        // Only a silence without any proof makes a replica disconnect its clients. But in its last 20 ticks, the next
+        // leader may have given one. So the patience alone is not enough.
+        foreach (ref Silence silence in _silences.AsSpan())
+        {
+            if (silence.Length < 2 * patience)
+                silence = default;
+        }
+
+        _countingSince = time.GetTimestamp();
+        _proposed.Clear();
         _stranded.OnLeading();
     }
 
+    /// <summary>Notes that a snapshot has replaced the tree. It may contain new attachments.</summary>
+    public void OnInstalled() => Array.Clear(_silences);
+
     /// <summary>
     /// Ends the sessions of silent replicas. Call it with every tick. It checks at most once a second, because it
-    /// visits all sessions. After a pause of this process, the silence is counted again from the start.
+    /// visits all sessions.
     /// </summary>
     /// <param name="ensemble">The ensemble that has the sessions.</param>
     /// <param name="stillLeads">
@@ -65,16 +84,25 @@ internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience, ILogg
         _stranded.MoveTo(ensemble);
         long now = time.GetTimestamp();
         if (time.GetElapsedTime(_asked, now) > _pause)
-            _leadingSince = now;
+            _countingSince = now;
         _asked = now;
         if (time.GetElapsedTime(_looked, now) < Interval)
             return;
         _looked = now;
         TimeSpan least = PlantedBugs.IsOn(PlantedBugs.ForgetsPatience) ? TimeSpan.Zero : patience;
-        ensemble.ExpireSessionsOf(replica => stillLeads() ? SilenceOf(replica, now) - least : TimeSpan.Zero);
+        ensemble.ExpireSessionsOf(replica => stillLeads() ? Count(replica, now) - least : TimeSpan.Zero, _proposed);
     }
 
     // Until a fixed moment, because the process may be paused while it visits the sessions.
-    private TimeSpan SilenceOf(byte replica, long now) =>
-        time.GetElapsedTime(Math.Max(_leadingSince, Volatile.Read(ref _heard[replica])), now);
+    private TimeSpan Count(byte replica, long now)
+    {
+        long heard = Volatile.Read(ref _heard[replica]);
+        Silence last = _silences[replica].Since == heard ? _silences[replica] : new(heard, heard, TimeSpan.Zero);
+        TimeSpan length = last.Length + time.GetElapsedTime(Math.Max(_countingSince, last.Until), now);
+        _silences[replica] = new Silence(heard, now, length);
+        return length;
+    }
+
+    /// <summary>How much of the time between two timestamps has counted.</summary>
+    private readonly record struct Silence(long Since, long Until, TimeSpan Length);
 }

@@ -58,6 +58,9 @@ internal sealed class Standing(CoordinationEnsemble ensemble, SilentReplicas sil
     /// </summary>
     public void OnAttached(byte replica) => silent.OnHeard(replica);
 
+    /// <inheritdoc cref="SilentReplicas.OnInstalled" />
+    public void OnInstalled() => silent.OnInstalled();
+
     /// <summary>
     /// Notes that an entry of a term is applied, and so the first entry of the term. A snapshot may have contained it.
     /// </summary>

@@ -27,7 +27,7 @@ public sealed class LeavingSessionTests
     public void Its_client_is_not_served_here_until_the_move_is_applied()
     {
         var move = new AttachSessionRequest(_known.Session, _known.Password, Replica: 3);
-        LetGo(move);
+        AnnounceMove(move);
 
         Log.Commit(_ensemble.Ensemble);
         Assert.Equal([nameof(CloseReason.Disconnected)], _returning.Sink.Told);
@@ -41,7 +41,7 @@ public sealed class LeavingSessionTests
     [Fact]
     public void A_move_with_the_wrong_password_keeps_nobody_out()
     {
-        LetGo(new AttachSessionRequest(_known.Session, default, Replica: 3));
+        AnnounceMove(new AttachSessionRequest(_known.Session, default, Replica: 3));
 
         Log.Commit(_ensemble.Ensemble);
 
@@ -56,12 +56,12 @@ public sealed class LeavingSessionTests
         ClientUnderTest later = _ensemble.Reconnect(_known);
         Log.Commit(_ensemble.Ensemble);
 
-        LetGo(move);
+        AnnounceMove(move);
         Log.Commit(_ensemble.Ensemble);
 
         Assert.Equal(["connected"], later.Sink.Told);
     }
 
-    private void LetGo(AttachSessionRequest move) =>
-        Assert.True(_ensemble.Ensemble.TryLetGo([(move, new Zxid(3))], Timeout.InfiniteTimeSpan));
+    private void AnnounceMove(AttachSessionRequest move) =>
+        _ensemble.Ensemble.AnnounceMove(move, new Zxid(3));
 }

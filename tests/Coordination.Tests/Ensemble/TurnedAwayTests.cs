@@ -4,7 +4,7 @@ using Coordination.Transports;
 
 namespace Coordination.Tests.Ensemble;
 
-/// <summary>The session of a returning client that the log has no room for. Its time-out is 10 s.</summary>
+/// <summary>The session of a client that is not served at once. Its time-out is 10 s.</summary>
 public sealed class TurnedAwayTests
 {
     private readonly EnsembleUnderTest _ensemble;
@@ -59,6 +59,89 @@ public sealed class TurnedAwayTests
         _ensemble.Reconnect(_client);
 
         Assert.Equal(0, CountSessionsAfter(200));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_client_that_calls_during_an_outage_has_a_whole_time_out_after_it(bool servesReaders)
+    {
+        var world = EnsembleUnderTest.Delayed(options => options.ServesReadOnly = servesReaders);
+        ClientUnderTest client = world.Connect();
+        world.Log.Commit(world.Ensemble);
+        client.Connection.Dispose();
+        world.Pass(9_000);
+        world.Ensemble.Suspend();
+        world.Pass(3_000);
+
+        Assert.Equal(["Unreachable"], world.Reconnect(client).Sink.Told);
+        Assert.True(world.Ensemble.TryResume());
+
+        world.Pass(9_900);
+        Assert.Equal(0, world.Log.ProposedCount);
+        world.Pass(500);
+        Assert.Equal(1, world.Log.ProposedCount);
+    }
+
+    [Fact]
+    public void A_client_that_has_seen_more_than_the_ensemble_does_not_keep_its_session_by_trying_again()
+    {
+        var sessions = new List<int>();
+        for (int attempt = 0; attempt < 3; attempt++)
+        {
+            ClientUnderTest ahead = _ensemble.Reconnect(_client, new Zxid(1_000));
+            Log.Commit(Ensemble);
+            Assert.Equal(["Refused"], ahead.Sink.Told);
+            sessions.Add(CountSessionsAfter(4_000));
+        }
+
+        Assert.Equal([1, 1, 0], sessions);
+    }
+
+    [Fact]
+    public void Such_a_refusal_does_not_stop_clients_that_are_only_ahead_of_their_replica()
+    {
+        _ensemble.Reconnect(_client, new Zxid(Ensemble.LastZxid.Value + 4));
+        Log.Commit(Ensemble);
+
+        // Below the refused zxid, and past it.
+        foreach (int commands in new[] { 0, 5 })
+        {
+            for (int i = 0; i < commands; i++)
+                _ensemble.Connect();
+            Log.Commit(Ensemble);
+            ClientUnderTest ahead = _ensemble.Reconnect(_client, new Zxid(Ensemble.LastZxid.Value + 1));
+            Log.Commit(Ensemble);
+            Assert.Equal(["connected"], ahead.Sink.Told);
+        }
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_close_that_waits_behind_a_sync_outlasts_its_connection(bool hasOutage)
+    {
+        _client.Send(new SyncRequest(ZPath.Root));
+        _client.Send(new CloseSessionRequest());
+
+        if (hasOutage)
+        {
+            Ensemble.Suspend();
+            _ensemble.Pass(1_000);
+            Assert.True(Ensemble.TryResume());
+        }
+
+        _client.Connection.Dispose();
+
+        Assert.Equal(0, CountSessionsAfter(200));
+    }
+
+    [Fact]
+    public void A_waiting_close_does_not_end_a_session_that_another_connection_has_taken()
+    {
+        _client.Send(new SyncRequest(ZPath.Root));
+        _client.Send(new CloseSessionRequest());
+
+        _ensemble.Reconnect(_client);
+        Log.Commit(Ensemble);
+
+        Assert.Equal(1, CountSessionsAfter(9_000));
     }
 
     private int CountSessionsAfter(int milliseconds)

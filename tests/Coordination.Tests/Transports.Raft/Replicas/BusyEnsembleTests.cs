@@ -2,6 +2,7 @@ using Coordination.Ensemble;
 using Coordination.Ensemble.Connections;
 using Coordination.Raft;
 using Coordination.Raft.Members;
+using Coordination.Requests;
 using Coordination.Tests.Ensemble;
 using Coordination.Transports;
 using Coordination.Transports.Raft.Peers;
@@ -10,7 +11,7 @@ using Coordination.Tree.Commands;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
-/// <summary>A long command keeps the ensemble. The core goes on, and its proofs count only afterwards.</summary>
+/// <summary>A long command keeps the ensemble. The core goes on.</summary>
 public sealed class BusyEnsembleTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
@@ -35,32 +36,45 @@ public sealed class BusyEnsembleTests
 
     private ServingState State => ((EnsembleConnection)_client.Connection).State;
 
-    [Fact]
-    public void A_moved_session_is_disconnected_before_the_next_proof_counts()
+    [Theory, InlineData("send"), InlineData("prove"), InlineData("prove another")]
+    public void A_move_disconnects_its_session_before_the_next_answer_and_no_other(string call)
     {
+        ClientUnderTest bystander = _world.Connect();
+        _world.Log.Commit(_world.Ensemble);
+        _world.Ensemble.Lead(true);
         CommitMove();
+        for (int tick = 0; tick < 60; tick++)
+            TickWhileBusy(Patience / 20);
 
-        CheckTickAfter(Patience / 20);
-    }
+        var exists = new ExistsRequest(ZPath.Root, Watch: false);
+        var moved = (EnsembleConnection)_client.Connection;
+        Assert.False(moved.TryExecute(new RequestHeader(1, AckedXid: 0), exists, out Answer<ExistsResponse> _));
+        Assert.False(moved.TryGet(ZPath.Root, out _));
+        if (call == "send")
+            _client.Send(exists);
+        else if (call == "prove")
+            Assert.False(moved.TryProveAlive());
+        else
+            Assert.True(bystander.Connection.TryProveAlive());
+        _world.Time.RunPosted();
 
-    [Fact]
-    public void A_move_that_is_applied_holds_no_proof_back()
-    {
-        long before = State.ServesUntil;
-        CommitMove();
-        _applied = _core.Committed;
-
-        TickWhileBusy(Patience / 20);
-
-        Assert.InRange(State.ServesUntil, before + 1, long.MaxValue);
+        Assert.Equal(["connected", nameof(CloseReason.Disconnected)], _client.Sink.Told);
+        Assert.Equal(ErrorCode.Ok, bystander.Call(exists).Code);
     }
 
     [Fact]
     public void After_a_long_time_without_a_proof_all_clients_are_disconnected_before_the_next_one_counts()
     {
         _applied = _core.Committed;
+        long before = State.ServesUntil;
+        TickWhileBusy(2 * Patience);
+        Assert.Equal(before, State.ServesUntil);
 
-        CheckTickAfter(2 * Patience);
+        Tick();
+        _world.Time.RunPosted();
+
+        Assert.Equal(["connected", nameof(CloseReason.Disconnected)], _client.Sink.Told);
+        Assert.InRange(State.ServesUntil, before + 1, long.MaxValue);
     }
 
     [Fact]
@@ -93,24 +107,12 @@ public sealed class BusyEnsembleTests
         return core;
     }
 
-    private void CheckTickAfter(TimeSpan pause)
-    {
-        long before = State.ServesUntil;
-        TickWhileBusy(pause);
-        Assert.Equal(before, State.ServesUntil);
-
-        Tick();
-        _world.Time.RunPosted();
-
-        Assert.Equal(["connected", nameof(CloseReason.Disconnected)], _client.Sink.Told);
-        Assert.InRange(State.ServesUntil, before + 1, long.MaxValue);
-    }
-
     private void CommitMove()
     {
         var origin = new EntryOrigin(2, 1);
         Command move = ServingState.CommandOf(new AttachSessionRequest(_client.Session, _client.Password, Replica: 2));
-        var entry = new Entry(_core.Commit, _core.Term, EntryKind.Command, new PayloadBuffer().Write(origin, move));
+        long unapplied = _world.Ensemble.LastZxid.Value + _core.Commit;
+        var entry = new Entry(unapplied, _core.Term, EntryKind.Command, new PayloadBuffer().Write(origin, move));
         _exchanges.OnCommitted(entry, origin, cluster: default);
     }
 

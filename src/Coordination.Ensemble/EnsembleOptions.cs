@@ -35,7 +35,7 @@ public class EnsembleOptions
     /// <summary>How many missed changes are examined for a returning client before other clients are served.</summary>
     internal int ReplayedAtOnce { get; set; } = 256;
 
-    /// <summary>How many clients that have missed more than that are replayed their changes at a time.</summary>
+    /// <summary>How many passes over the change log run at a time, for clients that have missed more.</summary>
     internal int CaughtUpAtOnce { get; set; } = 4;
 
     /// <summary>

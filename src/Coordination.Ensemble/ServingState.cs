@@ -55,7 +55,7 @@ internal sealed class ServingState
         Scheduler = WorkScheduler.For(options.TimeProvider);
         _woken = new WokenConnections(Gate, Scheduler);
         Changes = new ChangeLog(tree.LastZxid, options.Limits.LoggedChanges, options.Limits.LoggedBytes);
-        CatchUps = new CatchUpThrottle(options.CaughtUpAtOnce);
+        CatchUps = new CatchUpThrottle(this);
         Sessions = new ServedSessions(this);
         Handshakes = new Handshakes(this);
         Held = new HeldRequests(this);

@@ -13,18 +13,15 @@ namespace Coordination.Ensemble.Watches;
 /// Third-party clients get no missed events for it, as from Apache ZooKeeper.
 /// </summary>
 /// <remarks>
-/// A client that was away for long is caught up with in posted items: each reads one slice of the change log. Meanwhile
-/// other clients are served, and the client's own later requests wait. <see cref="CatchUpThrottle"/> decides when this
-/// begins. The last item does all the rest in one exclusion, so no change is lost between the replay and the watches.
+/// A client that was away for long waits for a <see cref="CatchUpGroup"/>, and so do its later requests. The end of the
+/// replay and the arming share one exclusion, so no change is lost between them.
 /// </remarks>
-internal sealed class WatchCatchUp : IThreadPoolWorkItem
+internal sealed class WatchCatchUp
 {
     private readonly EnsembleConnection _connection;
     private readonly ServingState _state;
     private readonly SetWatchesRequest _request;
     private readonly int _xid;
-    private readonly Zxid _seen;
-    private readonly MissedChanges _missed;
     private readonly List<WatchEvent> _fired = [];
 
     private WatchCatchUp(EnsembleConnection connection, in SetWatchesRequest request, int xid)
@@ -33,9 +30,10 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
         _state = connection.State;
         _request = request;
         _xid = xid;
-        _seen = SeenBy(_state, request);
-        _missed = new MissedChanges(connection, _seen, request);
+        Missed = new MissedChanges(connection, SeenBy(_state, request), request);
     }
+
+    public MissedChanges Missed { get; }
 
     /// <summary>Whether its client is still connected.</summary>
     public bool IsAwaited => _connection.Phase == ConnectionPhase.Open;
@@ -46,7 +44,7 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
     public static ErrorCode TryRun(EnsembleConnection connection, in SetWatchesRequest request, out Response? body)
     {
         ErrorCode code = Check(connection.State, request);
-        body = code == ErrorCode.Ok ? new WatchCatchUp(connection, request, xid: 0).Finish() : null;
+        body = code == ErrorCode.Ok ? new WatchCatchUp(connection, request, xid: 0).FinishAlone() : null;
 
         // A third-party client ignores the error, so it must not lose the other watches with a refused path.
         if (code == ErrorCode.BadArguments && !connection.RemembersAnswers)
@@ -63,33 +61,21 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
         if (TrySendAway(connection, request))
             return true;
         ServingState state = connection.State;
-        if (MissedChanges.IsShortSince(state, SeenBy(state, request)) || Check(state, request) != ErrorCode.Ok)
+        if (ChangeReplay.IsShortSince(state, SeenBy(state, request)) || Check(state, request) != ErrorCode.Ok)
             return false;
         var catchUp = new WatchCatchUp(connection, request, xid);
-        if (catchUp._missed.IsShort)
+        if (!catchUp.Missed.NeedsLog)
             return false;
-        if (state.CatchUps.TryBegin(catchUp))
-            state.PostLater(catchUp);
+        state.CatchUps.Add(catchUp);
         return true;
     }
 
-    void IThreadPoolWorkItem.Execute()
+    /// <summary>Answers the client, if it still waits. The rest of the replay is short, or not needed.</summary>
+    public void End(ChangeReplay replay)
     {
-        _missed.Match();
-        WatchCatchUp? next = this;
-        EnsembleConnection? woken;
-        lock (_state.Gate)
-        {
-            if (IsAwaited && !_missed.IsShort)
-                _missed.Read(_state.Options.ReplayedAtOnce);
-            else
-                next = End();
-            woken = _state.TakeWoken();
-        }
-
-        _state.Wake(woken);
-        if (next is not null)
-            _state.Scheduler.Post(next);
+        if (IsAwaited && !TrySendAway(_connection, _request))
+            Answer(replay);
+        Missed.GiveUp(); // The replay may go on for others.
     }
 
     // A client that has seen nothing has missed what there was since the beginning.
@@ -123,49 +109,47 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
         return true;
     }
 
-    /// <summary>Ends it. Returns the next one that may run; null for none.</summary>
-    private WatchCatchUp? End()
-    {
-        if (IsAwaited && !TrySendAway(_connection, _request))
-            Answer();
-        return _state.CatchUps.TakeNext();
-    }
-
-    private void Answer()
+    private void Answer(ChangeReplay replay)
     {
         ErrorCode code = Check(_state, _request); // Others may have armed watches meanwhile.
-        var answer = new Answer<Response>(_state.Tree.LastZxid, code, code == ErrorCode.Ok ? Finish() : null);
+        var answer = new Answer<Response>(_state.Tree.LastZxid, code, code == ErrorCode.Ok ? Finish(replay) : null);
         if (code != ErrorCode.Ok)
             answer = answer with { Body = _connection.Explain(answer, _request) };
         _connection.Requests.OnDone(_xid, answer);
     }
 
-    private SetWatchesResponse Finish()
+    private SetWatchesResponse FinishAlone() => Finish(new ChangeReplay(_state, Missed));
+
+    private SetWatchesResponse Finish(ChangeReplay replay)
     {
-        _missed.Read(int.MaxValue);
-        _missed.Match();
-        if (!_state.HasRoomFor(_connection, _missed.Events))
-            _missed.GiveUp(); // Otherwise the client would be cut off, each time it reconnects.
+        if (Missed.NeedsLog)
+        {
+            replay.Read(int.MaxValue);
+            replay.Match();
+        }
+
+        if (!_state.HasRoomFor(_connection, Missed.Events))
+            Missed.GiveUp(); // Otherwise the client would be cut off, each time it reconnects.
         foreach (ZPath path in _request.DataWatches)
-            CatchUpData(path);
+            CatchUpData(path, replay);
         foreach (ZPath path in _request.ExistWatches)
             CatchUpExist(path);
         foreach (ZPath path in _request.ChildWatches)
-            CatchUpChild(path);
+            CatchUpChild(path, replay);
 
         Arm(_request.PersistentWatches, WatchKinds.Persistent);
         Arm(_request.PersistentRecursiveWatches, WatchKinds.Recursive);
         Tell();
-        return new SetWatchesResponse(_missed.IsComplete);
+        return new SetWatchesResponse(Missed.IsComplete);
     }
 
-    private void CatchUpData(ZPath path)
+    private void CatchUpData(ZPath path, ChangeReplay replay)
     {
         if (!TryFind(path, out Stat stat, out bool isGone))
             Arm(path, WatchKinds.Data);
         else if (isGone)
-            Fire(WatchEventType.NodeDeleted, path, DeletedAt(path));
-        else if (stat.Mzxid > _seen)
+            Fire(WatchEventType.NodeDeleted, path, DeletedAt(path, replay));
+        else if (stat.Mzxid > Missed.Seen)
             Fire(WatchEventType.NodeDataChanged, path, stat.Mzxid); // Deleted and created again, it has changed.
         else
             Arm(path, WatchKinds.Data);
@@ -179,13 +163,13 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
             Arm(path, WatchKinds.Data);
     }
 
-    private void CatchUpChild(ZPath path)
+    private void CatchUpChild(ZPath path, ChangeReplay replay)
     {
         if (!TryFind(path, out Stat stat, out bool isGone))
             Arm(path, WatchKinds.Child);
         else if (isGone)
-            Fire(WatchEventType.NodeDeleted, path, DeletedAt(path));
-        else if (stat.Pzxid > _seen)
+            Fire(WatchEventType.NodeDeleted, path, DeletedAt(path, replay));
+        else if (stat.Pzxid > Missed.Seen)
             Fire(WatchEventType.NodeChildrenChanged, path, stat.Pzxid);
         else
             Arm(path, WatchKinds.Child);
@@ -211,11 +195,11 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
     /// When a znode was deleted: the change log knows, as far as it reaches. So a client that was told of the deletion
     /// by a persistent watch recognises this event as the same.
     /// </summary>
-    private Zxid DeletedAt(ZPath path)
+    private Zxid DeletedAt(ZPath path, ChangeReplay replay)
     {
-        if (_missed.TryFindDeletion(path, out Zxid zxid))
+        if (replay.TryFindDeletion(Missed, path, out Zxid zxid))
             return zxid;
-        return _missed.HasDeletions && _state.Changes.CompleteAbove > _seen
+        return Missed.HasDeletions && _state.Changes.CompleteAbove > Missed.Seen
             ? _state.Changes.CompleteAbove
             : _state.Tree.LastZxid;
     }
@@ -241,9 +225,9 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
         int next = 0;
         foreach (WatchEvent fired in _fired.OrderBy(fired => fired.Zxid?.Value))
         {
-            for (; next < _missed.Events.Count && _missed.Events[next].Zxid <= fired.Zxid; next++)
+            for (; next < Missed.Events.Count && Missed.Events[next].Zxid <= fired.Zxid; next++)
             {
-                WatchEvent replayed = _missed.Events[next];
+                WatchEvent replayed = Missed.Events[next];
                 if (replayed.Zxid == fired.Zxid)
                     told.Add((replayed.Type, replayed.Path, replayed.Zxid));
                 Tell(replayed);
@@ -253,8 +237,8 @@ internal sealed class WatchCatchUp : IThreadPoolWorkItem
                 Tell(fired);
         }
 
-        for (; next < _missed.Events.Count; next++)
-            Tell(_missed.Events[next]);
+        for (; next < Missed.Events.Count; next++)
+            Tell(Missed.Events[next]);
     }
 
     private void Tell(WatchEvent change) => _state.Enqueue(_connection, new OutboundItem(change));

@@ -102,7 +102,7 @@ internal sealed partial class KnownServices : IAsyncDisposable, IDisposable
 
     private async Task FollowAsync(RetryPause pause)
     {
-        await foreach (WatchEvent _ in _client.WatchAsync(_directory.Path, options: null, _stop.Token)
+        await foreach (WatchEvent _ in _client.WatchAsync(_directory.Path, WakingWatch.Options, _stop.Token)
             .ConfigureAwait(false))
         {
             _names.Set(new ServiceNameList(await _directory.GetNamesAsync(_stop.Token).ConfigureAwait(false)));

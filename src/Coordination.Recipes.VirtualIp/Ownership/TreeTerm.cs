@@ -83,7 +83,8 @@ internal sealed class TreeTerm(ICoordinationClient client, LeaderElection electi
 
     private async ValueTask<bool> FollowRivalsAsync(CancellationToken ends)
     {
-        await foreach (WatchEvent _ in client.WatchAsync(election.Path, options: null, ends).ConfigureAwait(false))
+        await foreach (WatchEvent _ in client.WatchAsync(election.Path, WakingWatch.Options, ends)
+            .ConfigureAwait(false))
         {
             Volatile.Write(ref _rival, await FindRivalAsync(ends).ConfigureAwait(false));
             Judge();

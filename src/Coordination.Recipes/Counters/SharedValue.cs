@@ -17,9 +17,6 @@ namespace Coordination.Recipes.Counters;
 /// </remarks>
 public sealed class SharedValue
 {
-    // A slow reader is told once that there is something newer.
-    private static readonly WatchOptions Newest = new() { BufferedEvents = 1 };
-
     private const int AnyVersion = -1;
 
     private readonly ICoordinationClient _client;
@@ -103,7 +100,8 @@ public sealed class SharedValue
     {
         VersionedValue? last = null;
         Zxid newest = Zxid.None;
-        await foreach (WatchEvent change in _client.WatchAsync(Path, Newest, cancellationToken).ConfigureAwait(false))
+        await foreach (WatchEvent change in _client.WatchAsync(Path, WakingWatch.Options, cancellationToken)
+            .ConfigureAwait(false))
         {
             if (change.Type == WatchEventType.NodeChildrenChanged)
                 continue;

@@ -117,7 +117,8 @@ public sealed class LeaderElection
     {
         bool isFirst = true;
         Leader? seen = null;
-        await foreach (WatchEvent _ in Client.WatchAsync(Path, options: null, cancellationToken).ConfigureAwait(false))
+        await foreach (WatchEvent _ in Client.WatchAsync(Path, WakingWatch.Options, cancellationToken)
+            .ConfigureAwait(false))
         {
             Leader? leader = await RepeatedCall.UntilAnsweredAsync(
                 Client, GetLeaderAsync, PassingRefusal.IsOfLook, cancellationToken).ConfigureAwait(false);

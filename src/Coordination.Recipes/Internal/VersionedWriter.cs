@@ -10,7 +10,8 @@ namespace Coordination.Recipes.Internal;
 /// <remarks>
 /// It is fair. A writer that has lost a few times takes a place in the <see cref="WriterLine"/>, and the others let it
 /// through. Without the right to stand there it pauses before each further attempt. The pauses double, and each is
-/// drawn, so that writers who have lost together do not come back together.
+/// drawn, so that writers who have lost together do not come back together. If the line is stuck, all pass it at once.
+/// Then they pause too, up to a limit that grows with their number.
 /// </remarks>
 internal sealed class VersionedWriter(ICoordinationClient client, ZPath path)
 {
@@ -69,6 +70,7 @@ internal sealed class VersionedWriter(ICoordinationClient client, ZPath path)
     {
         private Contender? _place;
         private int _misses;
+        private int _stuckCount;
         private bool _isRefused;
         private bool _isToPause;
 
@@ -76,7 +78,7 @@ internal sealed class VersionedWriter(ICoordinationClient client, ZPath path)
         public void Miss()
         {
             _misses++;
-            _isToPause = _isRefused;
+            _isToPause = _isRefused || _stuckCount > 0;
         }
 
         /// <summary>
@@ -88,14 +90,15 @@ internal sealed class VersionedWriter(ICoordinationClient client, ZPath path)
             if (_isToPause)
             {
                 _isToPause = false;
-                TimeSpan pause = Jitter.Of(client, _misses, LeastPause, MostPause);
+                TimeSpan most = _isRefused ? MostPause : LeastPause * _stuckCount;
+                TimeSpan pause = Jitter.Of(client, _misses, LeastPause, most);
                 await client.TimeProvider.DelayAsync(pause, cancellationToken).ConfigureAwait(false);
                 return true;
             }
 
             if (_place is not null || _isRefused || (_misses < MostMisses && !isAnybodyInLine))
                 return false;
-            _place = await line.StandAsync(cancellationToken).ConfigureAwait(false);
+            (_place, _stuckCount) = await line.StandAsync(cancellationToken).ConfigureAwait(false);
             _isRefused = _place is null;
             return true;
         }

@@ -50,8 +50,9 @@ internal sealed class WriterLine
     public async ValueTask<bool> IsAnybodyThereAsync(Stat znode, CancellationToken cancellationToken) =>
         znode.NumChildren > 0 && await IsAnybodyInLineAsync(cancellationToken).ConfigureAwait(false);
 
-    /// <summary>Waits for the turn; null if the client may not stand in line here.</summary>
-    public async ValueTask<Contender?> StandAsync(CancellationToken cancellationToken)
+    /// <summary>Waits for the turn, or until the first in line has not moved for too long.</summary>
+    /// <returns>The place, which is null after a refusal, and <see cref="WriterRule.StuckCount"/>.</returns>
+    public async ValueTask<(Contender? Place, int StuckCount)> StandAsync(CancellationToken cancellationToken)
     {
         var rule = new WriterRule(_line);
         try
@@ -59,13 +60,13 @@ internal sealed class WriterLine
             Contender? place = await new TurnWaiter(_line, rule).AcquireAsync(
                 () => ContenderNames.Curator(_client, WriterRule.Label), ContenderId.Default, waits: true,
                 cancellationToken).ConfigureAwait(false);
-            if (rule.IsImpatient)
+            if (rule.StuckCount > 0)
                 Volatile.Write(ref _impatientSince, _client.TimeProvider.GetTimestamp());
-            return place;
+            return (place, rule.StuckCount);
         }
         catch (RequestRejectedException)
         {
-            return null;
+            return (null, 0);
         }
     }
 

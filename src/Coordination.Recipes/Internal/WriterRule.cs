@@ -23,8 +23,8 @@ internal sealed class WriterRule(ContenderLine line) : ITurnRule
     /// <summary>False: versions keep the writes apart.</summary>
     public bool GrantsPlace => false;
 
-    /// <summary>Whether it has passed the first in line, which did not move.</summary>
-    public bool IsImpatient { get; private set; }
+    /// <summary>The length of the line when it passed the first, which did not move; 0 if it has not.</summary>
+    public int StuckCount { get; private set; }
 
     public async ValueTask<Turn?> LookAsync(
         Contender mine, WatchSet watches, CancellationToken cancellationToken)
@@ -41,7 +41,7 @@ internal sealed class WriterRule(ContenderLine line) : ITurnRule
             (_first, _since) = (first, clock.GetTimestamp());
         else if (clock.GetElapsedTime(_since) >= Patience)
         {
-            IsImpatient = true;
+            StuckCount = children.Count;
             return Turn.Granted;
         }
 

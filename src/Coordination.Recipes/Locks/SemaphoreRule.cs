@@ -28,7 +28,8 @@ internal sealed class SemaphoreRule(ContenderLine line, SemaphoreSize size) : IT
         if (decision.Turn.IsWaiting)
         {
             bool? isTold = !decision.WatchesLine
-                ? await IsToldAsync(decision.Ahead, agreed.ResizedAt, watches, cancellationToken).ConfigureAwait(false)
+                ? await IsToldAsync(mine, decision.Ahead, agreed.ResizedAt, watches, cancellationToken)
+                    .ConfigureAwait(false)
                 : PlantedBugs.IsOn(PlantedRecipeBugs.WatchesOneHolder);
             if (isTold != false)
                 return isTold is null ? null : Turn.Waits;
@@ -82,13 +83,15 @@ internal sealed class SemaphoreRule(ContenderLine line, SemaphoreSize size) : IT
     /// Whether both contenders ahead will write their znodes when they are granted a permit, and have not done so yet.
     /// Their znodes are watched then. Null if one of them is gone, so that another look is needed.
     /// </summary>
+    /// <param name="mine">The contender that looks. It remembers the two if the answer is true.</param>
     /// <param name="ahead">Their names.</param>
     /// <param name="resizedAt">The last change of the number of permits. A contender that entered before it may hold
-    /// one already without having written its znode.</param>
+    /// one already without having written its znode, unless it was seen waiting.</param>
     /// <param name="watches">Takes the watches.</param>
     /// <param name="cancellationToken">Ends the look.</param>
     private async ValueTask<bool?> IsToldAsync(
-        IReadOnlyList<string> ahead, Zxid resizedAt, WatchSet watches, CancellationToken cancellationToken)
+        Contender mine, IReadOnlyList<string> ahead, Zxid resizedAt, WatchSet watches,
+        CancellationToken cancellationToken)
     {
         foreach (string name in ahead)
         {
@@ -97,10 +100,11 @@ internal sealed class SemaphoreRule(ContenderLine line, SemaphoreSize size) : IT
                 return false;
             if (await watches.SeeAsync(line.Parent / name, cancellationToken).ConfigureAwait(false) is not { } stat)
                 return null;
-            if (stat.Version != 0 || stat.Czxid < resizedAt)
+            if (stat.Version != 0 || (stat.Czxid < resizedAt && !mine.SeenWaiting.Contains(name)))
                 return false;
         }
 
+        mine.SeenWaiting = ahead;
         return true;
     }
 

@@ -31,4 +31,10 @@ internal sealed record Contender(
 
     /// <summary>Whether it is the only holder and many wait behind it: see <see cref="LongLine"/>.</summary>
     public bool TellsNext { get; set; }
+
+    /// <summary>
+    /// For a semaphore: the last two ahead that it has seen waiting. They will find it behind them when they get a
+    /// permit, and so write their znodes.
+    /// </summary>
+    public IReadOnlyList<string> SeenWaiting { get; set; } = [];
 }

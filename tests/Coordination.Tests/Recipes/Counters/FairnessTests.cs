@@ -191,7 +191,7 @@ public sealed class FairnessTests
         simulation.Spawn("dead", async process =>
         {
             await process.Client.Counter(Path).AddAsync(1);
-            Assert.NotNull(await new WriterLine(process.Client, Path).StandAsync(default));
+            Assert.NotNull((await new WriterLine(process.Client, Path).StandAsync(default)).Place);
             process.Crash();
         });
         TimeSpan took = default;

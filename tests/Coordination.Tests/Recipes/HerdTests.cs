@@ -1,6 +1,8 @@
+using Coordination.Recipes.Counters;
 using Coordination.Recipes.Election;
 using Coordination.Recipes.Internal;
 using Coordination.Recipes.Locks;
+using Coordination.Testing;
 using Coordination.Tests.Client;
 using Coordination.Tests.Client.Scripted;
 
@@ -49,20 +51,29 @@ public sealed class HerdTests
     }
 
     [Fact]
-    public void Writers_that_pass_a_stuck_line_do_not_try_again_together()
+    public Task Writers_that_pass_a_stuck_line_do_not_try_again_together() =>
+        Simulation.RunAsync(1, ServedEnsemble.Served(async simulation =>
     {
-        _world.Finish(_client.Counter(Path).SetAsync(0));
-        _world.Finish(new WriterLine(_client, Path).StandAsync(default));
-        int before = _counts.Requests;
+        long writes = 0;
+        simulation.Spawn("writers", async process =>
+        {
+            TimeSpan latency = TimeSpan.FromMilliseconds(1);
+            process.Transport.Faults = new Faults { MinLatency = latency, MaxLatency = latency };
+            AtomicCounter counter = process.Client.Counter(Path);
+            await counter.SetAsync(0);
+            await new WriterLine(process.Client, Path).StandAsync(default);
 
-        Task all = Together(() => _client.Counter(Path).AddAsync(1).AsTask());
-        for (int ms = 0; ms < 3_000; ms++)
-            _world.Clock.PassMs(1);
+            await Task.WhenAll(Enumerable.Range(0, Many).Select(_ => counter.AddAsync(1).AsTask()));
 
-        Assert.True(all.IsCompletedSuccessfully);
-        Assert.InRange(_counts.Requests - before, Many, 40 * Many);
-        Assert.Equal(Many, _world.Finish(_client.Counter(Path).GetAsync()));
-    }
+            Assert.Equal(Many, await counter.GetAsync());
+            Stat stat = (await process.Client.GetAsync(Path)).Stat;
+            writes = stat.Mzxid.Value - stat.Czxid.Value; // A refused write takes a zxid too.
+        });
+
+        await simulation.RunUntilQuietAsync();
+
+        Assert.InRange(writes, Many, 20 * Many);
+    }));
 
     [Fact]
     public void An_observer_reads_the_leader_once_for_candidates_that_came_meanwhile()
@@ -71,7 +82,9 @@ public sealed class HerdTests
         Leadership first = _world.Finish(others.WaitAsync());
         IAsyncEnumerator<Leader?> leaders = _client.Election(Path).WatchLeaderAsync().GetAsyncEnumerator();
         Assert.True(_world.Finish(leaders.MoveNextAsync()));
-        _ = Together(() => others.WaitAsync().AsTask());
+        for (int i = 0; i < Many; i++)
+            _ = others.WaitAsync().AsTask();
+        _world.Clock.RunPosted();
         int before = _counts.Requests;
 
         ValueTask<bool> next = leaders.MoveNextAsync();
@@ -81,12 +94,5 @@ public sealed class HerdTests
         _world.Finish(first.DisposeAsync());
         Assert.True(_world.Finish(next));
         _world.Finish(leaders.DisposeAsync());
-    }
-
-    private Task Together(Func<Task> begin)
-    {
-        Task all = Task.WhenAll(Enumerable.Range(0, Many).Select(_ => begin()));
-        _world.Clock.RunPosted();
-        return all;
     }
 }

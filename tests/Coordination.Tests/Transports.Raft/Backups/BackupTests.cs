@@ -4,8 +4,10 @@ using Coordination.Testing;
 using Coordination.Tests.Transports.Raft.Replicas;
 using Coordination.Tests.Transports.Raft.Storage;
 using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Backups;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
+using Coordination.Tree.Snapshots;
 using Coordination.Work;
 using static Coordination.Tests.Transports.Raft.Backups.BackupWorld;
 
@@ -55,6 +57,23 @@ public sealed class BackupTests
                 await simulation.TimeProvider.DelayAsync(TimeSpan.FromMilliseconds(1));
             }
         }
+    });
+
+    [Fact]
+    public Task A_backup_that_has_begun_is_whole_although_its_replica_stops() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        RunningReplica replica = new ReplicaUnderTest(simulation).Start();
+        await using (CoordinationClient client = await ConnectAsync(simulation, replica))
+            await client.CreateAsync("/a", new byte[100_000]);
+        byte[] undisturbed = await SaveAsync(replica);
+        using var backup = new MemoryStream();
+
+        TreeImage begun = Backup.CaptureIfServing(replica.Ensemble);
+        await replica.DisposeAsync();
+        await Backup.WriteAsync(begun, backup, CancellationToken.None);
+
+        Assert.Equal(undisturbed, backup.ToArray());
     });
 
     [Theory, InlineData(0), InlineData(10_000)]

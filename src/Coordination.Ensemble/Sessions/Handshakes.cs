@@ -96,8 +96,8 @@ internal sealed class Handshakes(ServingState state)
     }
 
     /// <summary>
-    /// Refuses a client that comes from another ensemble, or has seen changes that this one has lost. Its next attempts
-    /// are refused before the log. Otherwise each would renew its session, and so keep its locks.
+    /// Refuses a client that comes from another ensemble, or has seen changes that this one has lost. Until the tree
+    /// reaches that zxid, such attempts are refused before the log. Each would renew the session, and keep its locks.
     /// </summary>
     public void RefuseAhead(EnsembleConnection connection)
     {

@@ -66,7 +66,7 @@ internal static class RepeatedCall
         }
     }
 
-    /// <summary>Repeats a write, as <see cref="UntilAnsweredAsync"/> does. A refusal means: not written.</summary>
+    /// <summary>Repeats a write until there is an answer. Throws a refusal only if nothing was written.</summary>
     /// <exception cref="OutcomeUnknownException">An answer was lost, and a later attempt was refused.</exception>
     public static async ValueTask<T> WriteAsync<T>(
         ICoordinationClient client, Func<CancellationToken, ValueTask<T>> write,

@@ -10,7 +10,7 @@ namespace Coordination.Recipes.Internal;
 /// <remarks>
 /// It is fair. A writer that has lost a few times takes a place in the <see cref="WriterLine"/>, and the others let it
 /// through. Without the right to stand there it pauses before each further attempt. The pauses double, and each is
-/// drawn, so that writers who have lost together do not come back together. If the line is stuck, all pass it at once.
+/// drawn, so that writers do not come back together after a loss. If the line is stuck, all pass it at once.
 /// Then they pause too, up to a limit that grows with their number.
 /// </remarks>
 internal sealed class VersionedWriter(ICoordinationClient client, ZPath path)

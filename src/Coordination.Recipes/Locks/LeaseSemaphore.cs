@@ -9,9 +9,10 @@ namespace Coordination.Recipes.Locks;
 /// another number gets the stored one and logs a warning.
 /// </summary>
 /// <remarks>
-/// A release wakes the contender that gets the permit and at most two more, whatever the number of permits. If a
-/// contender is suspended, lost, cancelled or paused, the same happens as with <see cref="DistributedMutex"/>. The
-/// znode is a container: the server removes it, and the number with it, some time after the last contender has left.
+/// A release wakes the contender that gets the permit and at most two more, whatever the number of permits. After a
+/// resize it can wake more, until the earlier contenders have left. If a contender is suspended, lost, cancelled or
+/// paused, the same happens as with <see cref="DistributedMutex"/>. The znode is a container: the server removes it,
+/// and the number with it, some time after the last contender has left.
 /// </remarks>
 public sealed class LeaseSemaphore
 {

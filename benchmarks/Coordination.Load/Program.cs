@@ -14,6 +14,7 @@ const string Usage = """
     churn    sessions:   --minutes N --rate N --every SECONDS --connections N --server …
     cache    a subtree:  --znodes N --rate N --seconds SECONDS --rounds N --server …
     growth   costs:      --seconds SECONDS --columns N
+    herd     many alike: --only NAME[,…] --clients N --seconds SECONDS --server ours-cluster|zk-cluster
     smoke    each load on a server of ours: --seconds SECONDS
     where ZooKeeper is:  --zk-data DIR --zk-memory-data DIR --zk-java "-Xmx1g …"
     ours as native code: --aot-server FILE
@@ -52,6 +53,7 @@ try
         "churn" => await ChurnCommand.RunAsync(flags),
         "cache" => await CacheCommand.RunAsync(flags),
         "growth" => await GrowthCommand.RunAsync(flags),
+        "herd" => await HerdCommand.RunAsync(flags),
         "smoke" => await SmokeCommand.RunAsync(flags),
         _ => throw new UsageException($"{args[0]} is no command.{Environment.NewLine}{Usage}"),
     };

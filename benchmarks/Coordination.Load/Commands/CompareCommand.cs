@@ -79,7 +79,7 @@ internal static class CompareCommand
 
     public static async Task<int> RunAsync(Flags flags)
     {
-        IReadOnlyList<string> only = flags.List("--only");
+        IComparison[] comparisons = flags.Some("--only", All, static comparison => comparison.Name);
         var context = new ComparisonContext(new Report(Console.Out), CommonFlags.Servers(flags))
         {
             Rounds = flags.Number("--rounds", 3),
@@ -88,16 +88,10 @@ internal static class CompareCommand
             FirstWarmUp = flags.Seconds("--first-warm-up", 8),
         };
         flags.RejectUnknown();
-        if (only.FirstOrDefault(name => All.All(comparison => comparison.Name != name)) is { } unknown)
-            throw new UsageException($"{unknown}: there are {string.Join(", ", All.Select(each => each.Name))}.");
 
         bool isMet = true;
-        foreach (IComparison comparison in All)
-        {
-            if (only.Count == 0 || only.Contains(comparison.Name))
-                isMet &= await comparison.RunAsync(context);
-        }
-
+        foreach (IComparison comparison in comparisons)
+            isMet &= await comparison.RunAsync(context);
         return isMet ? 0 : 1;
     }
 

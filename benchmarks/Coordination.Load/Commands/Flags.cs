@@ -28,6 +28,15 @@ internal sealed class Flags
     public IReadOnlyList<string> List(string name) =>
         Text(name)?.Split(',', StringSplitOptions.RemoveEmptyEntries) ?? [];
 
+    /// <summary>Returns the items that a list names, or all of them without the flag.</summary>
+    public T[] Some<T>(string name, T[] all, Func<T, string> nameOf)
+    {
+        IReadOnlyList<string> wanted = List(name);
+        if (wanted.Except(all.Select(nameOf)).FirstOrDefault() is { } unknown)
+            throw new UsageException($"{unknown}: there are {string.Join(", ", all.Select(nameOf))}.");
+        return [.. all.Where(one => wanted.Count == 0 || wanted.Contains(nameOf(one)))];
+    }
+
     public int Number(string name, int otherwise) => Text(name) is not { } text
         ? otherwise
         : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int number)

@@ -28,12 +28,15 @@ internal static partial class ProcessFigures
     public static int HandlesOf(int processId) => Directory.GetFileSystemEntries($"/proc/{processId}/fd").Length;
 
     /// <summary>The resident memory, in bytes.</summary>
-    public static long MemoryOf(int processId)
+    public static long MemoryOf(int processId) => BytesIn($"/proc/{processId}/smaps_rollup", "Rss:");
+
+    /// <summary>The most resident memory so far, in bytes.</summary>
+    public static long PeakMemoryOf(int processId) => BytesIn($"/proc/{processId}/status", "VmHWM:");
+
+    private static long BytesIn(string file, string label)
     {
-        const string Label = "Rss:";
-        string line = File.ReadLines($"/proc/{processId}/smaps_rollup").First(
-            line => line.StartsWith(Label, StringComparison.Ordinal));
-        return 1024 * Number(line[Label.Length..].Replace("kB", "", StringComparison.Ordinal));
+        string line = File.ReadLines(file).First(line => line.StartsWith(label, StringComparison.Ordinal));
+        return 1024 * Number(line[label.Length..].Replace("kB", "", StringComparison.Ordinal));
     }
 
     // From the third field on, as the second is the program's name, which may hold anything.

@@ -50,7 +50,7 @@ internal static class ClusterProgram
             "syncLimit=5",
             "maxClientCnxns=0",
             "admin.enableServer=false",
-            "4lw.commands.whitelist=srvr",
+            "4lw.commands.whitelist=srvr,mntr",
             .. members.Select(static (member, index) =>
                 $"server.{index + 1}={IPAddress.Loopback}:{member.Peer}:{member.Election}"),
         ]);

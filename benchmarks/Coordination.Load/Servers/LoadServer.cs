@@ -70,13 +70,16 @@ internal sealed class LoadServer : IAsyncDisposable
         throw new InvalidOperationException($"{kind} did not start.");
     }
 
-    /// <summary>Kills the server, starts it again with its data, and waits until it opens a session.</summary>
+    /// <summary>Kills all members, starts them again with their data, and waits until a session is open.</summary>
     public async Task RestartAsync()
     {
-        Process killed = _process ?? throw new InvalidOperationException("It was not started here.");
-        DirectoryInfo? folder = await Children.KillAsync(killed);
+        LoadServer[] members = [this, .. _others];
+        Process[] killed =
+            [.. members.Select(one => one._process ?? throw new InvalidOperationException("It was not started here."))];
+        DirectoryInfo?[] folders = await Task.WhenAll(killed.Select(Children.KillAsync));
         long began = Stopwatch.GetTimestamp();
-        _process = Run(killed.StartInfo, folder);
+        for (int i = 0; i < members.Length; i++)
+            members[i]._process = Run(killed[i].StartInfo, folders[i]);
         if (!WaitForSession(began))
             throw new InvalidOperationException($"{Name} does not serve again.");
         StartedIn = Stopwatch.GetElapsedTime(began);

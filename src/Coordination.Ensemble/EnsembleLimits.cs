@@ -30,6 +30,9 @@ public sealed class EnsembleLimits
     /// </summary>
     internal const int CommandBytes = 15 << 20;
 
+    /// <summary>The most bytes of a write that an overloaded log prefers, such as the release of a lock.</summary>
+    internal const int SmallWriteBytes = 16 << 10;
+
     /// <summary>The most bytes of the identities that take the places of <c>auth</c> in one multi.</summary>
     internal const int ExpandedBytes = 64 << 20;
 
@@ -117,7 +120,18 @@ public sealed class EnsembleLimits
     /// The most answers and events that wait for one connection, from 1,000; 1,000,000 by default. A connection that is
     /// further behind is cut off. Its client may reconnect, and have its watches replayed.
     /// </summary>
+    /// <remarks>
+    /// Four times as many events may wait for all connections together, and at least 4,000,000. Beyond that, the limit
+    /// of a connection is 1,000 events.
+    /// </remarks>
     public int Undelivered { get; set; } = 1_000_000;
+
+    /// <summary>The most events that wait for all connections together: see <see cref="Undelivered"/>.</summary>
+    internal int WaitingEvents
+    {
+        get => field > 0 ? field : (int)Math.Clamp(4L * Undelivered, 4_000_000, int.MaxValue);
+        set;
+    }
 
     /// <summary>
     /// The most changes kept for the replay of persistent watches, from 0 to 100 million; 100,000 by default.

@@ -7,6 +7,8 @@ namespace Coordination.Ensemble;
 /// <summary>How one ensemble serves its clients.</summary>
 public class EnsembleOptions
 {
+    internal const int DefaultReapedAtOnce = 10_000;
+
     /// <summary>The limits for clients.</summary>
     public EnsembleLimits Limits { get; set; } = new();
 
@@ -29,8 +31,9 @@ public class EnsembleOptions
 
     /// <summary>
     /// The most of these znodes that are deleted at once, from 1 to 1,000,000; 10,000 by default, as in ZooKeeper.
+    /// The next ones follow after a second. With less than the default, they wait for <see cref="ReapInterval"/>.
     /// </summary>
-    public int ReapedAtOnce { get; set; } = 10_000;
+    public int ReapedAtOnce { get; set; } = DefaultReapedAtOnce;
 
     /// <summary>How many missed changes are examined for a returning client before other clients are served.</summary>
     internal int ReplayedAtOnce { get; set; } = 256;

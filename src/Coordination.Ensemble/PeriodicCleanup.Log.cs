@@ -42,11 +42,5 @@ internal sealed partial class PeriodicCleanup
             LogLevel.Warning,
             "Ensemble {Ensemble} gets more writes than its log can take. Clients disconnected: {Disconnected}.")]
         public static partial void Overloaded(ILogger logger, string ensemble, long disconnected);
-
-        [LoggerMessage(
-            EventIds.Reaped,
-            LogLevel.Debug,
-            "Ensemble {Ensemble} proposed to delete {Znodes} empty containers and expired znodes.")]
-        public static partial void Reaped(ILogger logger, string ensemble, int znodes);
     }
 }

@@ -1,16 +1,14 @@
 using Coordination.Ensemble.Connections;
 using Coordination.Ensemble.Internal;
 using Coordination.Ensemble.Sessions;
-using Coordination.Requests;
 using Coordination.Tree.Quotas;
 using Microsoft.Extensions.Logging;
 
 namespace Coordination.Ensemble;
 
 /// <summary>
-/// Proposes again and again that silent sessions expire, and that empty containers and znodes past their time to live
-/// are deleted. The tree decides when the command is applied. It also logs what the tree warns of, and a failure of the
-/// ensemble.
+/// Proposes again and again that silent sessions expire, and runs the <see cref="Reaper"/>. The tree decides when the
+/// command is applied. It also logs what the tree warns of, and a failure of the ensemble.
 /// </summary>
 internal sealed partial class PeriodicCleanup : IAsyncDisposable
 {
@@ -20,7 +18,7 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
     private readonly ILogger _logger;
     private readonly TimeProvider _time;
     private readonly RecurringWork _ticks;
-    private readonly RecurringWork _reaping;
+    private readonly Reaper _reaper;
     private readonly List<ServedSession> _due = []; // These three lists belong to one tick. Most ticks find nothing.
     private readonly List<QuotaWarning> _quotas = [];
     private readonly List<(string What, int Most, long Count)> _refusals = [];
@@ -34,15 +32,14 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
         _time = state.Options.TimeProvider;
         _ticks = new RecurringWork(
             "expire sessions", _time, TimeSpan.FromMilliseconds(state.Sessions.TickMs), _logger, Tick, isUrgent: true);
-        _reaping = new RecurringWork(
-            "delete empty containers and expired znodes", _time, state.Options.ReapInterval, _logger, Reap);
+        _reaper = new Reaper(state);
     }
 
     public async ValueTask DisposeAsync()
     {
         TellFailure();
         await _ticks.DisposeAsync().ConfigureAwait(false);
-        await _reaping.DisposeAsync().ConfigureAwait(false);
+        await _reaper.DisposeAsync().ConfigureAwait(false);
     }
 
     /// <summary>Logs once that the ensemble has failed, if it has.</summary>
@@ -129,49 +126,5 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
         _state.Wake(woken);
         foreach (ServedSession session in silent.Where(session => !session.IsEnding))
             Log.SessionSilent(_logger, session.Id.Value, session.TimeoutMs);
-    }
-
-    /// <summary>
-    /// Proposes to delete empty containers and expired znodes. The tree decides when the command is applied.
-    /// </summary>
-    private void Reap()
-    {
-        List<IRequest> reapable = CollectReapable();
-        foreach (IRequest[] batch in reapable.Chunk(CoordinationEnsemble.LargestBatch))
-        {
-            EnsembleConnection? woken;
-            lock (_state.Gate)
-            {
-                foreach (IRequest delete in batch)
-                    _state.TryPropose(ServingState.CommandOf(delete));
-                woken = _state.TakeWoken();
-            }
-
-            _state.Wake(woken);
-        }
-
-        if (reapable.Count > 0)
-            Log.Reaped(_logger, _state.Options.Name, reapable.Count);
-    }
-
-    /// <summary>
-    /// Finds the znodes that may be deleted. Each look at the tree is bounded, and clients are served between two.
-    /// </summary>
-    private List<IRequest> CollectReapable()
-    {
-        var reapable = new List<IRequest>();
-        int most = _state.Options.ReapedAtOnce;
-        long nowMs = _time.GetUtcNow().ToUnixTimeMilliseconds();
-        bool isRoundOver = false;
-        while (!isRoundOver && reapable.Count < most)
-        {
-            lock (_state.Gate)
-            {
-                isRoundOver = !_state.Leads
-                    || _state.Tree.CollectReapable(nowMs, most - reapable.Count, reapable);
-            }
-        }
-
-        return reapable;
     }
 }

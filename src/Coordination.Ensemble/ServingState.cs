@@ -34,6 +34,7 @@ internal sealed class ServingState
     private static readonly TimeSpan PatienceOfReaders = TimeSpan.FromSeconds(2);
 
     private readonly List<Change> _changes = [];
+    private readonly Stack<EnsembleConnection> _overrun = new(); // Their watches may still be armed.
     private readonly WokenConnections _woken;
     private long _suspendedAt;
 
@@ -55,6 +56,7 @@ internal sealed class ServingState
         Scheduler = WorkScheduler.For(options.TimeProvider);
         _woken = new WokenConnections(Gate, Scheduler);
         Changes = new ChangeLog(tree.LastZxid, options.Limits.LoggedChanges, options.Limits.LoggedBytes);
+        WaitingEvents = new EventBudget(options.Limits.WaitingEvents);
         CatchUps = new CatchUpThrottle(this);
         Sessions = new ServedSessions(this);
         Handshakes = new Handshakes(this);
@@ -88,6 +90,8 @@ internal sealed class ServingState
     public WatchTable<EnsembleConnection> Watches { get; } = new();
 
     public ChangeLog Changes { get; private set; }
+
+    public EventBudget WaitingEvents { get; }
 
     public CatchUpThrottle CatchUps { get; }
 
@@ -182,7 +186,8 @@ internal sealed class ServingState
     /// <returns>Whether the log has taken it.</returns>
     public bool TryPropose(in Command command, object? origin = null)
     {
-        if (Failure is not null || IsSuspended || (!OrdersAtOnce && Log.IsBusy))
+        bool isOfSession = command.Body is ExpireSessionRequest or CloseSessionRequest or AttachSessionRequest;
+        if (Failure is not null || IsSuspended || (!OrdersAtOnce && (isOfSession ? !Log.HasReserve : Log.IsBusy)))
             return false;
         if (TryCommit(command, origin, out Answer<Response> answer))
             Sessions.OnApplied(command, answer, opener: null);
@@ -210,11 +215,13 @@ internal sealed class ServingState
         if (_changes.Count == 0)
             return answer;
 
-        var delivery = new EventDelivery(this);
+        var delivery = new EventDelivery(this, _overrun);
         foreach (ref readonly Change change in CollectionsMarshal.AsSpan(_changes))
         {
             Changes.Add(change);
             Watches.Trigger(change, ref delivery);
+            while (_overrun.TryPop(out EnsembleConnection? overrun))
+                Watches.DisarmAll(overrun); // So the rest of a long command costs nothing for it.
         }
 
         return answer;
@@ -276,7 +283,7 @@ internal sealed class ServingState
         long bytes = connection.Outbox.EventBytes;
         foreach (WatchEvent change in events)
             bytes += new OutboundItem(change).Bytes;
-        return bytes <= connection.MostWaitingBytes
+        return bytes <= connection.MostWaitingBytes && connection.Outbox.HasBudgetFor(events.Count)
             && connection.Outbox.Waiting + events.Count < Options.Limits.Undelivered;
     }
 

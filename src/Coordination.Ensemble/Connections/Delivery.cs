@@ -64,7 +64,7 @@ internal sealed partial class Delivery(EnsembleConnection connection, IConnectio
     {
         Span<OutboundItem> batch;
         EnsembleConnection? woken;
-        bool isCutOff;
+        long? cutOffAt = null;
         lock (State.Gate)
         {
             if (!isMine && connection.Outbox.IsDelivering)
@@ -72,9 +72,12 @@ internal sealed partial class Delivery(EnsembleConnection connection, IConnectio
             isMine = connection.Outbox.IsDelivering = true;
             connection.Outbox.IsPaused = false;
             Account(delivered);
-            isCutOff = connection.IsOverrun && connection.Phase != ConnectionPhase.Closed;
-            if (isCutOff)
+            if (connection.IsOverrun && connection.Phase != ConnectionPhase.Closed)
+            {
+                cutOffAt = connection.Outbox.EventBytes + connection.Outbox.AnswerBytes;
                 connection.Close(CloseReason.Disconnected);
+            }
+
             batch = connection.Outbox.TakeBatch(most);
             if (batch.IsEmpty)
             {
@@ -86,8 +89,8 @@ internal sealed partial class Delivery(EnsembleConnection connection, IConnectio
         }
 
         State.Wake(woken);
-        if (isCutOff)
-            _paced?.OnCutOff();
+        if (cutOffAt is { } bytes)
+            _paced?.OnCutOff((int)Math.Min(bytes, MostWaitingBytes));
         return batch;
     }
 

@@ -21,6 +21,7 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
     public EnsembleConnection(ServingState state, IConnectionSink sink, ConnectionOrigin origin)
     {
         State = state;
+        Outbox = new Outbox(state.WaitingEvents);
         _delivery = new Delivery(this, sink);
         Requests = new EnsembleConnectionRequests(this);
         RemembersAnswers = origin.RemembersAnswers;
@@ -52,7 +53,7 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
     public ShortWays ShortWays => new(this);
 
     /// <summary>The answers and events that its client has not been told yet.</summary>
-    public Outbox Outbox { get; } = new();
+    public Outbox Outbox { get; }
 
     /// <summary>Whether its sink takes items on the thread that produces them.</summary>
     public bool TakesAtOnce => _delivery.TakesAtOnce;

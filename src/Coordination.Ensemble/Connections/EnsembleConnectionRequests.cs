@@ -34,6 +34,8 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     /// <summary>Whether every request is answered, and its answer taken.</summary>
     public bool IsEmpty => _unanswered == 0 && _parked is not { Count: > 0 };
 
+    public bool HasWritesInLog => _writesInLog > 0;
+
     /// <summary>Whether the log has left out a write after the connection was closed. Only the log uses this.</summary>
     public bool AreAbandoned { get; set; }
 

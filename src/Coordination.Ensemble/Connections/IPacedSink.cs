@@ -29,5 +29,6 @@ internal interface IPacedSink : IConnectionSink
     bool WillResume();
 
     /// <summary>Called when the connection is cut off, because too many events wait for it.</summary>
-    void OnCutOff();
+    /// <param name="bytes">The bytes that wait, up to <see cref="MostWaitingBytes"/>.</param>
+    void OnCutOff(int bytes);
 }

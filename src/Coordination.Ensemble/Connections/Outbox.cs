@@ -1,3 +1,4 @@
+using Coordination.Ensemble.Watches;
 using Coordination.Internal;
 using Coordination.Transports;
 
@@ -7,7 +8,8 @@ namespace Coordination.Ensemble.Connections;
 /// The items that wait for one connection. They are added inside the ensemble's exclusion. A batch that was taken
 /// belongs to the one posted item that delivers it.
 /// </summary>
-internal sealed class Outbox
+/// <param name="budget">Counts the events of all outboxes.</param>
+internal sealed class Outbox(EventBudget budget)
 {
     /// <summary>An empty array that is longer than this is not kept.</summary>
     private const int KeptLength = 1_024;
@@ -16,6 +18,7 @@ internal sealed class Outbox
     private OutboundItem[] _batch = [];
     private int _next;
     private int _end;
+    private int _events;
 
     /// <summary>How many items were not handed over yet.</summary>
     public int Waiting => Count + _end - _next;
@@ -46,10 +49,13 @@ internal sealed class Outbox
     /// <summary>How many items no batch has taken yet.</summary>
     private int Count { get; set; }
 
+    /// <summary>Whether the budget of all outboxes allows more events in this one.</summary>
+    public bool HasBudgetFor(int events) => budget.Allows(_events, events);
+
     public void Add(in OutboundItem item)
     {
         if (item.Body is WatchEvent)
-            EventBytes += item.Bytes;
+            CountEvents(1, item.Bytes);
         else if (item.Body is not (CloseReason or ConnectResponse))
             AnswerBytes += item.Bytes;
         if (Count == _filling.Length)
@@ -79,10 +85,17 @@ internal sealed class Outbox
     /// <summary>Puts the end of the last batch back, to be taken again.</summary>
     public void PutBack(int items) => _next -= items;
 
-    /// <summary>Subtracts the bytes of items that were handed over.</summary>
+    /// <summary>Subtracts the items that were handed over.</summary>
     public void Account(in Delivered delivered)
     {
         AnswerBytes -= delivered.AnswerBytes;
-        EventBytes -= delivered.EventBytes;
+        CountEvents(-delivered.Events, -delivered.EventBytes);
+    }
+
+    private void CountEvents(int events, long bytes)
+    {
+        _events += events;
+        budget.Used += events;
+        EventBytes += bytes;
     }
 }

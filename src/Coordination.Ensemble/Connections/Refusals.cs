@@ -31,7 +31,7 @@ internal sealed class Refusals(TimeProvider time)
     /// <summary>Counts a client that was refused at the limit of sessions.</summary>
     public void AddSession(int most) => Add(("sessions", null), most);
 
-    /// <summary>Counts a returning client that was disconnected at a limit of watches.</summary>
+    /// <summary>Counts a client that was disconnected at a limit of watches or events.</summary>
     public void AddWatcher(string what, int most) => Add((what, null), most);
 
     /// <summary>

@@ -13,6 +13,7 @@ internal sealed partial class RecurringWork : IAsyncDisposable
     private readonly Action _run;
     private readonly ILogger _logger;
     private readonly RareLine _failures;
+    private readonly TimeSpan _interval;
     private readonly ITimer _timer;
     private int _isRunning;
 
@@ -28,12 +29,20 @@ internal sealed partial class RecurringWork : IAsyncDisposable
     {
         _name = name;
         _run = run;
+        _interval = interval;
         _logger = logger;
         _failures = new RareLine(time, RareLine.Usual);
         TimerCallback callback = static self => ((RecurringWork)self!).Run(); // Not null: handed over here.
         _timer = isUrgent
             ? time.CreateOwnTimer(callback, this, interval, interval)
             : time.CreateTimer(callback, this, interval, interval);
+    }
+
+    /// <summary>Brings the next run forward, unless the interval is shorter.</summary>
+    public void RunAgainIn(TimeSpan pause)
+    {
+        if (pause < _interval)
+            _timer.Change(pause, _interval);
     }
 
     public ValueTask DisposeAsync() => _timer.DisposeAsync();

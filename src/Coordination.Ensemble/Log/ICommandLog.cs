@@ -6,7 +6,7 @@ namespace Coordination.Ensemble;
 /// Orders the commands of an ensemble. This is the only part in which ensembles differ. A log in memory orders a
 /// command at once. A replicated log hands it back later: by <see cref="CoordinationEnsemble.Apply"/> when it is
 /// committed, by <see cref="CoordinationEnsemble.Refuse"/> if it will never be, or by
-/// <see cref="CoordinationEnsemble.Lose"/> if its outcome cannot be known. Commands of one session come back in the
+/// <see cref="CoordinationEnsemble.Lose"/> if its outcome cannot be known. Commands of one connection come back in the
 /// order in which the log got them.
 /// </summary>
 /// <remarks>Called inside the ensemble's exclusion: it must not block, nor call the ensemble back.</remarks>
@@ -21,6 +21,12 @@ public interface ICommandLog
     /// A third-party client is disconnected instead.
     /// </summary>
     bool IsBusy => false;
+
+    /// <summary>
+    /// Whether it takes what keeps sessions and locks working, even if it is busy: the return or the end of a session,
+    /// and a small write of a connection that has no other in the log.
+    /// </summary>
+    internal bool HasReserve => !IsBusy;
 
     /// <summary>Orders a command that has no place yet.</summary>
     /// <param name="command">

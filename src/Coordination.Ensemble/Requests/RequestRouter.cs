@@ -95,7 +95,8 @@ internal static class RequestRouter
         }
 
         bool endsSession = command.Body is CloseSessionRequest;
-        bool isBusy = state.Log.IsBusy;
+        bool isBusy = state.Log.IsBusy
+            && (bytes > EnsembleLimits.SmallWriteBytes || connection.Requests.HasWritesInLog || !state.Log.HasReserve);
         answer = isBusy ? new Answer<Response>(state.Tree.LastZxid, ErrorCode.ThrottledOp, null) : default;
         if (isBusy && endsSession)
             connection.CloseAndEndSoon();

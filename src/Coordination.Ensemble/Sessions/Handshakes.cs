@@ -49,7 +49,7 @@ internal sealed class Handshakes(ServingState state)
 
         if (!state.OrdersAtOnce)
             state.Sessions.HearReturning(request);
-        if (!state.OrdersAtOnce && state.Log.IsBusy)
+        if (!state.OrdersAtOnce && (isNew ? state.Log.IsBusy : !state.Log.HasReserve))
         {
             connection.Close(CloseReason.Unreachable); // Another server may have room.
             return;

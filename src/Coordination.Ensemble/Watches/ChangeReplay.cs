@@ -13,6 +13,7 @@ internal sealed class ChangeReplay
 {
     private readonly ServingState _state;
     private readonly MissedChanges[] _clients;
+    private readonly EventBudget _budget; // Dropped events stay counted, so it limits the work of the pass too.
     private readonly List<Change> _slice = [];
 
     // A table with the watches of these clients alone fires what the real one would have fired.
@@ -28,6 +29,8 @@ internal sealed class ChangeReplay
         _state = state;
         _clients = clients;
         _read = new Zxid(clients.Min(static client => client.Seen.Value));
+        EventBudget all = state.WaitingEvents;
+        _budget = new EventBudget(_read < all.ExceededAt ? 0 : all.Most / state.Options.CaughtUpAtOnce);
         foreach (MissedChanges client in clients)
         {
             if (client.NeedsEvents)
@@ -70,7 +73,9 @@ internal sealed class ChangeReplay
     /// <summary>Matches the changes that were read with the watches.</summary>
     public void Match()
     {
-        var receiver = default(Receiver);
+        foreach (MissedChanges done in _clients.Where(static client => !client.NeedsEvents))
+            _watches.DisarmAll(done);
+        var receiver = new Receiver(_budget);
         foreach (ref readonly Change change in CollectionsMarshal.AsSpan(_slice))
         {
             if (change.Type == WatchEventType.NodeDeleted && _deletions.ContainsKey(change.Path))
@@ -96,9 +101,9 @@ internal sealed class ChangeReplay
             client.Skip();
     }
 
-    private readonly struct Receiver : IWatchReceiver<MissedChanges>
+    private readonly struct Receiver(EventBudget budget) : IWatchReceiver<MissedChanges>
     {
         public void Fire(MissedChanges watcher, WatchEvent change, IReadOnlyList<Acl>? acl) =>
-            watcher.Take(change, acl);
+            watcher.Take(change, acl, budget);
     }
 }

@@ -5,14 +5,26 @@ using Coordination.Tree.Watches;
 namespace Coordination.Ensemble.Watches;
 
 /// <summary>Sends the events of a change to the connections that may read the znode (CVE-2024-23944).</summary>
-internal readonly struct EventDelivery(ServingState state) : IWatchReceiver<EnsembleConnection>
+/// <param name="state">The state that has the connections.</param>
+/// <param name="overrun">Collects the connections that take no more events.</param>
+internal readonly struct EventDelivery(ServingState state, Stack<EnsembleConnection> overrun)
+    : IWatchReceiver<EnsembleConnection>
 {
     public void Fire(EnsembleConnection watcher, WatchEvent change, IReadOnlyList<Acl>? acl)
     {
         if (!MayLearn(watcher.Caller, acl))
             return;
         state.Counters.Events++;
+        if (!watcher.IsOverrun && !watcher.Outbox.HasBudgetFor(1))
+        {
+            state.Refusals.AddWatcher("waiting events", state.WaitingEvents.Most);
+            state.WaitingEvents.ExceededAt = state.Tree.LastZxid;
+            watcher.IsOverrun = true;
+        }
+
         state.Enqueue(watcher, new OutboundItem(change));
+        if (watcher.IsOverrun)
+            overrun.Push(watcher);
     }
 
     public static bool MayLearn(Identities caller, IReadOnlyList<Acl>? acl) =>

@@ -54,11 +54,20 @@ internal sealed class MissedChanges : Watcher<MissedChanges>
     /// <summary>The missed events of the persistent watches, in order; none if the log lacks some of them.</summary>
     public List<WatchEvent> Events { get; private set; } = [];
 
-    /// <summary>Keeps an event, if the client has missed it and may learn of it.</summary>
-    public void Take(WatchEvent change, IReadOnlyList<Acl>? acl)
+    /// <summary>Keeps an event, if the client has missed it and may learn of it. Gives up beyond the budget.</summary>
+    public void Take(WatchEvent change, IReadOnlyList<Acl>? acl, EventBudget budget)
     {
-        if (NeedsEvents && change.Zxid > Seen && EventDelivery.MayLearn(_caller, acl))
+        if (!NeedsEvents || change.Zxid <= Seen || !EventDelivery.MayLearn(_caller, acl))
+            return;
+        if (budget.Allows(Events.Count, 1))
+        {
+            budget.Used++;
             Events.Add(change);
+        }
+        else
+        {
+            GiveUp();
+        }
     }
 
     /// <summary>Drops the events, and takes no more. The log is read on only for deletions.</summary>

@@ -20,7 +20,6 @@ internal sealed class WatchCatchUp
 {
     private readonly EnsembleConnection _connection;
     private readonly ServingState _state;
-    private readonly SetWatchesRequest _request;
     private readonly int _xid;
     private readonly List<WatchEvent> _fired = [];
 
@@ -28,7 +27,6 @@ internal sealed class WatchCatchUp
     {
         _connection = connection;
         _state = connection.State;
-        _request = request;
         _xid = xid;
         Missed = new MissedChanges(connection, SeenBy(_state, request), request);
     }
@@ -73,7 +71,7 @@ internal sealed class WatchCatchUp
     /// <summary>Answers the client, if it still waits. The rest of the replay is short, or not needed.</summary>
     public void End(ChangeReplay replay)
     {
-        if (IsAwaited && !TrySendAway(_connection, _request))
+        if (IsAwaited && !TrySendAway(_connection, Missed.Request))
             Answer(replay);
         Missed.GiveUp(); // The replay may go on for others.
     }
@@ -111,18 +109,18 @@ internal sealed class WatchCatchUp
 
     private void Answer(ChangeReplay replay)
     {
-        ErrorCode code = Check(_state, _request); // Others may have armed watches meanwhile.
+        ErrorCode code = Check(_state, Missed.Request); // Others may have armed watches meanwhile.
         var answer = new Answer<Response>(_state.Tree.LastZxid, code, code == ErrorCode.Ok ? Finish(replay) : null);
         if (code != ErrorCode.Ok)
-            answer = answer with { Body = _connection.Explain(answer, _request) };
+            answer = answer with { Body = _connection.Explain(answer, Missed.Request) };
         _connection.Requests.OnDone(_xid, answer);
     }
 
-    private SetWatchesResponse FinishAlone() => Finish(new ChangeReplay(_state, Missed));
+    private SetWatchesResponse FinishAlone() => Finish(Missed.NeedsLog ? new ChangeReplay(_state, Missed) : null);
 
-    private SetWatchesResponse Finish(ChangeReplay replay)
+    private SetWatchesResponse Finish(ChangeReplay? replay)
     {
-        if (Missed.NeedsLog)
+        if (replay is not null && Missed.NeedsLog)
         {
             replay.Read(int.MaxValue);
             replay.Match();
@@ -130,20 +128,20 @@ internal sealed class WatchCatchUp
 
         if (!_state.HasRoomFor(_connection, Missed.Events))
             Missed.GiveUp(); // Otherwise the client would be cut off, each time it reconnects.
-        foreach (ZPath path in _request.DataWatches)
+        foreach (ZPath path in Missed.Request.DataWatches)
             CatchUpData(path, replay);
-        foreach (ZPath path in _request.ExistWatches)
+        foreach (ZPath path in Missed.Request.ExistWatches)
             CatchUpExist(path);
-        foreach (ZPath path in _request.ChildWatches)
+        foreach (ZPath path in Missed.Request.ChildWatches)
             CatchUpChild(path, replay);
 
-        Arm(_request.PersistentWatches, WatchKinds.Persistent);
-        Arm(_request.PersistentRecursiveWatches, WatchKinds.Recursive);
+        Arm(Missed.Request.PersistentWatches, WatchKinds.Persistent);
+        Arm(Missed.Request.PersistentRecursiveWatches, WatchKinds.Recursive);
         Tell();
         return new SetWatchesResponse(Missed.IsComplete);
     }
 
-    private void CatchUpData(ZPath path, ChangeReplay replay)
+    private void CatchUpData(ZPath path, ChangeReplay? replay)
     {
         if (!TryFind(path, out Stat stat, out bool isGone))
             Arm(path, WatchKinds.Data);
@@ -163,7 +161,7 @@ internal sealed class WatchCatchUp
             Arm(path, WatchKinds.Data);
     }
 
-    private void CatchUpChild(ZPath path, ChangeReplay replay)
+    private void CatchUpChild(ZPath path, ChangeReplay? replay)
     {
         if (!TryFind(path, out Stat stat, out bool isGone))
             Arm(path, WatchKinds.Child);
@@ -195,9 +193,9 @@ internal sealed class WatchCatchUp
     /// When a znode was deleted: the change log knows, as far as it reaches. So a client that was told of the deletion
     /// by a persistent watch recognises this event as the same.
     /// </summary>
-    private Zxid DeletedAt(ZPath path, ChangeReplay replay)
+    private Zxid DeletedAt(ZPath path, ChangeReplay? replay)
     {
-        if (replay.TryFindDeletion(Missed, path, out Zxid zxid))
+        if (replay is not null && replay.TryFindDeletion(Missed, path, out Zxid zxid))
             return zxid;
         return Missed.HasDeletions && _state.Changes.CompleteAbove > Missed.Seen
             ? _state.Changes.CompleteAbove

@@ -176,10 +176,10 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         }
     }
 
-    public void OnCutOff()
+    public void OnCutOff(int bytes)
     {
         if (_server.Lines.SlowReader.IsDue(out long omitted))
-            Log.SlowReader(_server.Logger, Peer, Session, Options.MaxBufferedBytes, omitted);
+            Log.SlowReader(_server.Logger, Peer, Session, bytes, omitted);
         Abort();
     }
 

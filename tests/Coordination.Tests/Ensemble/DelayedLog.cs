@@ -19,6 +19,11 @@ internal sealed class DelayedLog(SteppedTime time) : ICommandLog
     /// <inheritdoc />
     public bool IsBusy { get; set; }
 
+    /// <summary>Whether it has a reserve while it is busy.</summary>
+    public bool KeepsReserve { get; set; }
+
+    bool ICommandLog.HasReserve => KeepsReserve || !IsBusy;
+
     /// <summary>Whether commands cannot be encoded, as if a list of the application threw.</summary>
     public bool Throws { get; set; }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Coordination.Ensemble;
 using Coordination.Ensemble.Connections;
+using Coordination.Ensemble.Watches;
 using Coordination.Requests;
 using Coordination.Transports;
 using Coordination.Tree;
@@ -72,7 +73,7 @@ public class LimitMemoryTests
     [Fact]
     public void All_events_that_wait_for_a_connection_take_less_than_256_MiB()
     {
-        var outbox = new Outbox();
+        var outbox = new Outbox(new EventBudget(Limits.WaitingEvents));
 
         Assert.InRange(OneIn * Allocations.Once(() =>
         {

@@ -67,4 +67,38 @@ public class ReapingTests
         ensemble.Pass(1_000);
         Assert.Equal(before, ensemble.Ensemble.ZnodeCount);
     }
+
+    [Theory, InlineData(10_000, 0), InlineData(9_999, 15_001)]
+    public void A_full_run_is_followed_by_the_next_after_a_second_unless_it_was_made_shorter(int atOnce, int left)
+    {
+        var ensemble = new EnsembleUnderTest(options => options.ReapedAtOnce = atOnce);
+        ClientUnderTest client = ensemble.Connect();
+        int before = ensemble.Ensemble.ZnodeCount;
+        for (int i = 0; i < 25_000; i++)
+            client.Send(new CreateRequest($"/{i}", default, Acl.Open, CreateMode.PersistentWithTtl, TimeToLiveMs: 1));
+
+        ensemble.Pass(60_500);
+        Assert.Equal(25_000 - atOnce, ensemble.Ensemble.ZnodeCount - before);
+        ensemble.Pass(2_000);
+        Assert.Equal(left, ensemble.Ensemble.ZnodeCount - before);
+    }
+
+    [Fact]
+    public void The_next_run_waits_for_a_slow_log()
+    {
+        EnsembleUnderTest ensemble = EnsembleUnderTest.Delayed(options => options.Limits.Outstanding = 20_000);
+        ClientUnderTest client = ensemble.Connect();
+        ensemble.Log.Commit(ensemble.Ensemble);
+        for (int i = 0; i < 12_000; i++)
+            client.Send(new CreateRequest($"/{i}", default, Acl.Open, CreateMode.PersistentWithTtl, TimeToLiveMs: 1));
+        ensemble.Log.Commit(ensemble.Ensemble);
+        client.Send(default(CloseSessionRequest));
+        ensemble.Log.Commit(ensemble.Ensemble);
+
+        ensemble.Pass(70_000);
+        Assert.Equal(10_000, ensemble.Log.ProposedCount);
+        ensemble.Log.Commit(ensemble.Ensemble);
+        ensemble.Pass(2_000);
+        Assert.Equal(2_000, ensemble.Log.ProposedCount);
+    }
 }

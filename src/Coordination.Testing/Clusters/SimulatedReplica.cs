@@ -258,7 +258,7 @@ internal sealed class SimulatedReplica : ITransport
         options.Applied = DrawWorkPerCommand(process.TimeProvider, random.Fork("applying"));
         options.AppliesOn = DrawApplierQueue(process.TimeProvider);
         if (options.AppliesOn is not null)
-            options.BacklogBytes = 4 << 10; // So that a slow replica reaches the limit.
+            (options.BacklogBytes, options.UncommittedBytes) = (4 << 10, 256); // So that a slow replica reaches them.
         var storage = new StorageOptions
         {
             SegmentBytes = _cluster.SegmentBytes,

@@ -15,6 +15,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="roster">The members, for all threads of the replica.</param>
 /// <param name="changes">The requested changes of members.</param>
 /// <param name="levels">The feature levels of the members.</param>
+/// <param name="deferred">The writes that wait for room among the uncommitted commands.</param>
 /// <param name="run">A random number of this start.</param>
 /// <param name="time">The clock.</param>
 /// <param name="scheduler">The scheduler that runs the actor.</param>
@@ -26,6 +27,7 @@ internal sealed class CoreActor(
     Roster roster,
     MemberChanges changes,
     FeatureLevels levels,
+    DeferredWrites deferred,
     long run,
     TimeProvider time,
     IWorkScheduler scheduler,
@@ -53,6 +55,7 @@ internal sealed class CoreActor(
     private int _part;
     private int _ticksSinceCommit;
     private bool _hasTicked;
+    private long _lastAdded;
     private long _lastDropped; // The commands up to this number came before a snapshot from the leader.
     private long _lastChange; // Negative, because the numbers of clients are positive.
 
@@ -84,11 +87,10 @@ internal sealed class CoreActor(
                 _handOver.Begin(ended);
             else if (message.Wanted.Payload.IsEmpty)
                 Sync(message.Wanted.Number, message.Wanted.Origin);
-            else
+            else if (!deferred.TryDefer(message.Wanted, _own.Bytes))
                 Add(message.Wanted);
         }
 
-        TellAwaited();
         _handOver.Continue();
         HandOn();
         TakeOutputs();
@@ -163,15 +165,20 @@ internal sealed class CoreActor(
     {
         if (wanted.Number <= _lastDropped || wanted.IsAbandoned)
         {
-            parts.Applier.Post(new ApplierMessage.Dropped(wanted.Payload.Length), canWait: true);
+            Drop(wanted);
             return;
         }
 
-        _awaited.Add(wanted);
-        _own.Add(wanted);
+        // A deferred write may have been overtaken. But a leader recognizes a repeated command by the rising numbers.
+        Proposed command = wanted.Number > _lastAdded ? wanted : wanted.Renumber(_self, _lastAdded + 1);
+        _lastAdded = command.Number;
+        _awaited.Add(command);
+        _own.Add(command);
         if (_awaited.Count == MostAwaitedAtOnce)
             TellAwaited();
     }
+
+    private void Drop(Proposed command) => parts.Applier.Post(new ApplierMessage.Dropped(command.Payload.Length));
 
     /// <summary>The applier must know the commands before one of them is committed.</summary>
     private void TellAwaited()
@@ -241,6 +248,13 @@ internal sealed class CoreActor(
     /// </summary>
     private void HandOn()
     {
+        while (deferred.TryTake(_own.Bytes, out Proposed write))
+        {
+            write.TryAbandon();
+            Add(write);
+        }
+
+        TellAwaited();
         if (core.Leader == 0 || core.Term != _begunTerm)
             return;
         long most = core.Leader == _self ? long.MaxValue : MostBytesHandedOn;
@@ -329,6 +343,7 @@ internal sealed class CoreActor(
 
     private void ForgetAbandoned()
     {
+        deferred.RemoveAbandoned(Drop);
         if (_own.TakeAbandoned() is not { } abandoned)
             return;
         TellAwaited();

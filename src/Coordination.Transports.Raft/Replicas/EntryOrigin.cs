@@ -9,7 +9,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </summary>
 /// <param name="Replica">The replica to which the client is connected.</param>
 /// <param name="Number">
-/// The number of the command. It increases by one. Each start of the replica begins with a random number, so that none
+/// The number of the command. It only increases. Each start of the replica begins with a random number, so that none
 /// occurs twice.
 /// </param>
 internal readonly record struct EntryOrigin(byte Replica, long Number)

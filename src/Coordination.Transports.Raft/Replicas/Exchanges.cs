@@ -50,7 +50,6 @@ internal sealed class Exchanges(
     // The last index seen at each tick, back to the longest lag.
     private readonly Queue<(long At, long Seen)> _history = new();
 
-    private readonly BriefWaits _waits = new(patience / 40); // Half a tick.
     private readonly SleepGuard _sleeps = new(ensemble.Held, (long)(patience.TotalSeconds * time.TimestampFrequency));
     private int _ticks = TicksBetweenFollowers - 1; // So the links are connected before the replica serves.
     private long _seen;
@@ -58,6 +57,7 @@ internal sealed class Exchanges(
     private long? _missed; // The commit index of the first proof since the replica has stopped serving.
     private long _nextYield;
     private long _servesUntil; // 0 before the first proof.
+    private bool _isEnsembleBusy; // Until the next tick.
 
     private long Now => Math.Max(1, time.GetTimestamp());
 
@@ -73,7 +73,7 @@ internal sealed class Exchanges(
         _history.Enqueue((now, _seen));
         while (now - _history.Peek().At > LongestLag * _patience)
             _leastApplied = Math.Max(_leastApplied, _history.Dequeue().Seen);
-        _waits.OnTick();
+        _isEnsembleBusy = false;
         Settle();
         if (core.Leader == 0 && core.Members.IsVoter(self))
             return;
@@ -202,7 +202,7 @@ internal sealed class Exchanges(
         if (_servesUntil != 0 && Now - _servesUntil > _patience / 2 && !ensemble.IsSuspended)
         {
             _missed = _seen;
-            if (!_waits.Try(ensemble.TrySuspend) || Applied().Index < _missed)
+            if (!TrySuspend() || Applied().Index < _missed)
                 return false;
         }
 
@@ -210,6 +210,19 @@ internal sealed class Exchanges(
         _servesUntil = Math.Max(_servesUntil, timestamp);
         ensemble.ServeUntil(_servesUntil);
         return true;
+    }
+
+    /// <summary>
+    /// One command can keep the ensemble for seconds, and a core that waited for it would send no heartbeats. So this
+    /// waits for half a tick, once per tick.
+    /// </summary>
+    private bool TrySuspend()
+    {
+        if (_isEnsembleBusy)
+            return false;
+        ActorThread.HandOn();
+        _isEnsembleBusy = !ensemble.TrySuspend(patience / 40);
+        return !_isEnsembleBusy;
     }
 
     /// <summary>

@@ -23,7 +23,14 @@ internal sealed class OwnCommands
     /// <summary>Whether a leader has uncommitted commands.</summary>
     public bool HasHandedOn => _next > _first;
 
-    public void Add(in Proposed command) => _line.Add(command);
+    /// <summary>The bytes of all commands.</summary>
+    public long Bytes { get; private set; }
+
+    public void Add(in Proposed command)
+    {
+        _line.Add(command);
+        Bytes += command.Payload.Length;
+    }
 
     /// <summary>Takes the next commands that no leader has. If there are any, it takes at least one.</summary>
     /// <param name="mostBytes">The size at which to stop, in bytes.</param>
@@ -67,9 +74,14 @@ internal sealed class OwnCommands
         for (int i = _next; i < _line.Count; i++)
         {
             if (_line[i].TryAbandon())
+            {
                 (abandoned ??= []).Add(_line[i].Number);
+                Bytes -= _line[i].Payload.Length;
+            }
             else
+            {
                 _line[kept++] = _line[i];
+            }
         }
 
         _line.RemoveRange(kept, _line.Count - kept);
@@ -80,7 +92,7 @@ internal sealed class OwnCommands
     public void Clear()
     {
         _line.Clear();
-        _first = 0;
+        (_first, Bytes) = (0, 0);
         TakeBackAll();
     }
 
@@ -92,6 +104,7 @@ internal sealed class OwnCommands
     {
         if (_first == _line.Count || _line[_first].Number != number)
             return;
+        Bytes -= _line[_first].Payload.Length;
         _committedSince += _line[_first].Payload.Length;
         if (HasHandedOn)
             _handedOn -= _line[_first].Payload.Length;

@@ -4,7 +4,7 @@ using Coordination.Tree.Snapshots;
 
 namespace Coordination.Transports.Raft.Replicas;
 
-/// <summary>Writes the payloads of commands. A payload never changes, and stays valid while it is referenced.</summary>
+/// <summary>Writes the payloads of commands. A payload stays valid while it is referenced.</summary>
 internal sealed class PayloadBuffer
 {
     private const int UsualBytes = 16 << 10;

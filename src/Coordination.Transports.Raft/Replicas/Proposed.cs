@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Coordination.Ensemble.Connections;
 
 namespace Coordination.Transports.Raft.Replicas;
@@ -25,5 +26,12 @@ internal readonly record struct Proposed(long Number, object? Origin, ReadOnlyMe
         if (Origin is LoggedWrite { Connection: { Phase: ConnectionPhase.Closed } writer })
             writer.Requests.AreAbandoned = true;
         return IsAbandoned;
+    }
+
+    /// <summary>Gives the command another number. This changes its payload, which no leader may have got yet.</summary>
+    public Proposed Renumber(byte replica, long number)
+    {
+        new EntryOrigin(replica, number).Write(MemoryMarshal.AsMemory(Payload).Span);
+        return this with { Number = number };
     }
 }

@@ -31,7 +31,7 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     /// <summary>The replica's number.</summary>
     public byte Replica => replica;
 
-    /// <summary>The number of the newest command or sync.</summary>
+    /// <summary>The number of the newest command or sync, before any <see cref="Proposed.Renumber"/>.</summary>
     public long LastNumber => Volatile.Read(ref _number);
 
     /// <summary>Set before the ensemble serves clients.</summary>
@@ -52,6 +52,10 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
 
     public bool IsBusy => _begun - Volatile.Read(ref _ended) >= MostCommands
         || _begunBytes - Volatile.Read(ref _endedBytes) >= MostBytes;
+
+    // Such a command is small, and overtakes the writes that fill the log: see DeferredWrites.
+    bool ICommandLog.HasReserve => _begun - Volatile.Read(ref _ended) < 2 * MostCommands
+        && _begunBytes - Volatile.Read(ref _endedBytes) < MostBytes + (MostBytes / 4);
 
     public bool TryOrder(in Command command, object? origin, out Zxid zxid, out long timeMs)
     {

@@ -42,7 +42,7 @@ public sealed class BusyEnsembleTests
         ClientUnderTest bystander = _world.Connect();
         _world.Log.Commit(_world.Ensemble);
         _world.Ensemble.Lead(true);
-        CommitMove();
+        CommitMove(index: _world.Ensemble.LastZxid.Value + 1);
         for (int tick = 0; tick < 60; tick++)
             TickWhileBusy(Patience / 20);
 
@@ -60,6 +60,30 @@ public sealed class BusyEnsembleTests
 
         Assert.Equal(["connected", nameof(CloseReason.Disconnected)], _client.Sink.Told);
         Assert.Equal(ErrorCode.Ok, bystander.Call(exists).Code);
+    }
+
+    [Fact]
+    public void A_move_that_is_applied_disconnects_nobody()
+    {
+        _world.Ensemble.Lead(true);
+        CommitMove(index: _world.Ensemble.LastZxid.Value); // The session has come back since.
+        TickWhileBusy(Patience / 20);
+
+        Assert.Equal(ErrorCode.Ok, _client.Call(new ExistsRequest(ZPath.Root)).Code);
+    }
+
+    [Theory, InlineData(195, true), InlineData(225, false)]
+    public void Its_clients_are_served_for_200_ticks_and_the_rest_of_the_last_proof(int ticks, bool isServed)
+    {
+        _world.Ensemble.Lead(true);
+        for (int tick = 0; tick < ticks; tick++)
+        {
+            _world.Time.Pass(Patience / 20, step: Patience / 20);
+            Tick();
+            _client.Connection.TryProveAlive();
+        }
+
+        Assert.Equal(isServed, _client.Connection.TryProveAlive());
     }
 
     [Fact]
@@ -107,12 +131,11 @@ public sealed class BusyEnsembleTests
         return core;
     }
 
-    private void CommitMove()
+    private void CommitMove(long index)
     {
         var origin = new EntryOrigin(2, 1);
         Command move = ServingState.CommandOf(new AttachSessionRequest(_client.Session, _client.Password, Replica: 2));
-        long unapplied = _world.Ensemble.LastZxid.Value + _core.Commit;
-        var entry = new Entry(unapplied, _core.Term, EntryKind.Command, new PayloadBuffer().Write(origin, move));
+        var entry = new Entry(index, _core.Term, EntryKind.Command, new PayloadBuffer().Write(origin, move));
         _exchanges.OnCommitted(entry, origin, cluster: default);
     }
 

@@ -23,7 +23,7 @@ public sealed class CutOffReplicaTests
         var world = new MemberWorld(simulation);
         await world.StartThreeAsync();
         byte served = leads ? world.Leader : (byte)(world.Leader % 3 + 1);
-        await using BareConnection idle = await ConnectAsync(simulation, world.TransportOf(served));
+        await using BareConnection idle = await world.ConnectBareAsync(served);
 
         world.CutOff(served);
         await world.PassAsync(PatienceMs);
@@ -59,7 +59,7 @@ public sealed class CutOffReplicaTests
         await world.StartThreeAsync();
         byte leader = world.Leader;
         byte served = (byte)(leader % 3 + 1);
-        await using BareConnection idle = await ConnectAsync(simulation, world.TransportOf(served));
+        await using BareConnection idle = await world.ConnectBareAsync(served);
         var sink = new BareConnection(simulation.TimeProvider);
         using ITransportConnection calling = world.TransportOf(served).Open(sink);
         var connect = new ConnectRequest(SessionId.None, default, 40_000, Zxid.None, AcceptsReadOnly: false);
@@ -147,10 +147,10 @@ public sealed class CutOffReplicaTests
         world.Network.Loses = (to, message) => to == leader && message is PeerMessage.Ping { Serves: true };
         await using CoordinationClient witness = await world.ConnectAsync("witness", leader);
         await world.PassAsync(50_000);
-        await using BareConnection refused = await ConnectAsync(simulation, world.TransportOf(served));
+        await using BareConnection refused = await world.ConnectBareAsync(served);
         await world.PassAsync(200);
 
-        await using BareConnection client = await ConnectAsync(simulation, world.TransportOf(served));
+        await using BareConnection client = await world.ConnectBareAsync(served);
         await client.SendAsync(new CreateRequest("/mine", default, Acl.Open, CreateMode.Ephemeral));
         await world.PassAsync(2_000);
 
@@ -168,7 +168,7 @@ public sealed class CutOffReplicaTests
         await world.StartThreeAsync();
         byte leader = world.Leader;
         byte served = (byte)(leader % 3 + 1);
-        await (await ConnectAsync(simulation, world.TransportOf(served))).DisposeAsync();
+        await (await world.ConnectBareAsync(served)).DisposeAsync();
 
         // It serves for about 11 s of each round, and the time-out is 40 s.
         var sessions = new List<int>();
@@ -180,7 +180,7 @@ public sealed class CutOffReplicaTests
         }
 
         Assert.Equal([1, 1, 1, 0], sessions);
-        Assert.Equal(writes > 0, HasGotSnapshot(world, served));
+        Assert.Equal(writes > 0, world.HasGotSnapshot(served));
         await world.StopAllAsync();
     });
 
@@ -192,7 +192,7 @@ public sealed class CutOffReplicaTests
         await world.StartThreeAsync();
         byte leader = world.Leader;
         byte served = (byte)(leader % 3 + 1);
-        await (await ConnectAsync(simulation, world.TransportOf(served))).DisposeAsync();
+        await (await world.ConnectBareAsync(served)).DisposeAsync();
         await using CoordinationClient living = await world.ConnectAsync("living", served);
         SessionId kept = living.Session.Id;
 
@@ -234,7 +234,7 @@ public sealed class CutOffReplicaTests
         var world = new MemberWorld(simulation);
         await world.StartThreeAsync();
         byte leader = world.Leader;
-        await using BareConnection client = await ConnectAsync(simulation, world.TransportOf(leader));
+        await using BareConnection client = await world.ConnectBareAsync(leader);
 
         world.Network.Latency = static _ => TimeSpan.FromMilliseconds(300);
         await client.SendAsync(new SyncRequest(ZPath.Root));
@@ -255,13 +255,13 @@ public sealed class CutOffReplicaTests
         await world.StartThreeAsync();
         byte leader = world.Leader;
         byte served = (byte)(leader % 3 + 1);
-        await using BareConnection idle = await ConnectAsync(simulation, world.TransportOf(served));
+        await using BareConnection idle = await world.ConnectBareAsync(served);
         await world.PassAsync(30_000);
 
         await InterruptAsync(world, served, writes);
         await world.PassAsync(39_000);
 
-        Assert.Equal(writes > 0, HasGotSnapshot(world, served));
+        Assert.Equal(writes > 0, world.HasGotSnapshot(served));
         Assert.Equal(1, world.Replicas[leader].Ensemble.SessionCount);
         await world.StopAllAsync();
     });
@@ -271,23 +271,8 @@ public sealed class CutOffReplicaTests
     {
         world.CutOff(follower);
         Task outage = world.PassAsync(5_000);
-        await using (CoordinationClient writer = await world.ConnectAsync("writer", world.Leader))
-        {
-            for (int i = 0; i < writes; i++)
-                await writer.SetAsync(ZPath.Root, "a"u8.ToArray());
-        }
-
+        await world.WriteAsync(writes);
         await outage;
         world.Network.Heal();
-    }
-
-    private static bool HasGotSnapshot(MemberWorld world, byte follower) =>
-        world.LogOf(follower).Lines.Any(static line => line.Id == EventIds.SnapshotReceived);
-
-    private static async Task<BareConnection> ConnectAsync(Simulation simulation, ITransport transport)
-    {
-        var connection = new BareConnection(simulation.TimeProvider);
-        await connection.ConnectAsync(transport, default, TimeSpan.FromSeconds(40), Zxid.None);
-        return connection;
     }
 }

@@ -99,13 +99,8 @@ public sealed class DeadReplicaTests
         world.Start(dead, 1, 2, 3);
         world.CutOff(first);
         await world.PassAsync(5_000);
-        await OpenSessionAsync(simulation, world, dead);
-        await using (CoordinationClient writer = await world.ConnectAsync("writer", world.Leader))
-        {
-            for (int i = 0; i < writes; i++)
-                await writer.SetAsync(ZPath.Root, "a"u8.ToArray());
-        }
-
+        await (await world.ConnectBareAsync(dead)).DisposeAsync();
+        await world.WriteAsync(writes);
         await world.StopAsync(dead);
         do
         {
@@ -117,7 +112,7 @@ public sealed class DeadReplicaTests
         while (world.Leader != first);
 
         await world.PassAsync(35_000);
-        Assert.Equal(writes > 0, world.LogOf(first).Lines.Any(static line => line.Id == EventIds.SnapshotReceived));
+        Assert.Equal(writes > 0, world.HasGotSnapshot(first));
         Assert.Equal(1, SessionCount(world));
         await world.StopAllAsync();
     });
@@ -130,14 +125,8 @@ public sealed class DeadReplicaTests
         var world = new MemberWorld(simulation);
         await world.StartThreeAsync();
         byte follower = (byte)(world.Leader % 3 + 1);
-        await OpenSessionAsync(simulation, world, follower);
+        await (await world.ConnectBareAsync(follower)).DisposeAsync();
         return (world, follower);
-    }
-
-    private static async Task OpenSessionAsync(Simulation simulation, MemberWorld world, byte replica)
-    {
-        await using var connection = new BareConnection(simulation.TimeProvider);
-        await connection.ConnectAsync(world.TransportOf(replica), default, TimeSpan.FromSeconds(40), Zxid.None);
     }
 
     private static async Task LoseMajorityAsync(MemberWorld world, int milliseconds)

@@ -1,6 +1,7 @@
 using Coordination.Raft;
 using Coordination.Raft.Members;
 using Coordination.Testing;
+using Coordination.Testing.Contracts;
 using Coordination.Tests.Ensemble;
 using Coordination.Transports;
 using Coordination.Transports.Raft;
@@ -178,6 +179,8 @@ internal sealed class MemberWorld(Simulation simulation)
     /// <summary>What a replica has said, over all of its starts.</summary>
     public RecordingLogger LogOf(byte id) => _machines[id].Log;
 
+    public bool HasGotSnapshot(byte id) => LogOf(id).Lines.Any(static line => line.Id == EventIds.SnapshotReceived);
+
     public SimulatedDisk DiskOf(byte id) => _machines[id].Disk;
 
     /// <summary>The positions of the snapshots that a replica has, the newest first.</summary>
@@ -197,6 +200,22 @@ internal sealed class MemberWorld(Simulation simulation)
             Random = simulation.Random.Fork($"client {name}"),
             MostBrokenConnections = MostBrokenConnections,
         }).AsTask();
+
+    /// <summary>Opens a session with a time-out of 40 s. Nothing sends heartbeats for it.</summary>
+    public async Task<BareConnection> ConnectBareAsync(byte id)
+    {
+        var connection = new BareConnection(simulation.TimeProvider);
+        await connection.ConnectAsync(TransportOf(id), default, TimeSpan.FromSeconds(40), Zxid.None);
+        return connection;
+    }
+
+    /// <summary>Writes a number of times through the leader.</summary>
+    public async Task WriteAsync(int writes)
+    {
+        await using CoordinationClient writer = await ConnectAsync("writer", Leader);
+        for (int i = 0; i < writes; i++)
+            await writer.SetAsync(ZPath.Root, "a"u8.ToArray());
+    }
 
     /// <summary>Asks one replica, or any again and again until it is done: those that are asked may end.</summary>
     private async Task ChangeAsync(Member wanted, byte? over)

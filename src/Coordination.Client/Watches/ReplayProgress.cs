@@ -7,9 +7,18 @@ namespace Coordination.Watches;
 /// </summary>
 internal sealed class ReplayProgress
 {
+    private const int MostStalls = 3;
+
+    private int _stalls;
     private Rearming? _first;
     private Zxid _told;
     private Zxid _newest;
+
+    /// <summary>
+    /// Whether several connections have broken within the events of one change. Those always begin anew, so the
+    /// watches are armed without a replay.
+    /// </summary>
+    public bool IsStalled => _stalls >= MostStalls;
 
     /// <summary>A connection serves the session.</summary>
     /// <param name="first">The first request on it that arms watches again; null for none.</param>
@@ -29,8 +38,10 @@ internal sealed class ReplayProgress
         _newest = zxid;
     }
 
-    public void OnAnswered(Rearming rearming)
+    public void OnAnswered(Rearming rearming, bool isLast)
     {
+        if (isLast)
+            _stalls = 0;
         if (ReferenceEquals(_first, rearming))
             _first = null;
     }
@@ -38,6 +49,8 @@ internal sealed class ReplayProgress
     /// <summary>The connection has broken: its watches remember how far they were told.</summary>
     public void End()
     {
+        if (_first is not null && _newest > _told)
+            _stalls = _told == _first.Request.RelativeZxid ? _stalls + 1 : 0;
         foreach (SharedWatch watch in _first?.Watches ?? [])
             watch.NoteReplayed(_told);
         _first = null;

@@ -174,7 +174,7 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
     /// <summary>Notes an event that the streams get.</summary>
     public void NoteTold(WatchEvent change)
     {
-        if (change.Path == Path)
+        if (change.Path == Path && change.Type != WatchEventType.Changed) // That type may stand for a missing znode.
             Exists = change.Type != WatchEventType.NodeDeleted;
     }
 

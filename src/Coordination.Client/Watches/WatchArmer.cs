@@ -202,8 +202,10 @@ internal sealed partial class WatchArmer(
         {
             _rearmings++;
             Await(rearming);
+            bool replays = !_replay.IsStalled || rearming.Watches.Count == 0;
             pipe.SendNow(new ControlCall<SetWatchesRequest>(
-                rearming.Request, outlivesConnection: false, answer => OnRearmed(rearming, answer)));
+                replays ? rearming.Request : rearming.Request with { RelativeZxid = SetWatchesRequest.NothingMissed },
+                outlivesConnection: false, answer => OnRearmed(rearming, answer, replays)));
         }
     }
 
@@ -213,10 +215,10 @@ internal sealed partial class WatchArmer(
             watch.Waiting = new WaitingReplay(rearming.Request.RelativeZxid);
     }
 
-    private void OnRearmed(Rearming rearming, in Answer<Response> answer)
+    private void OnRearmed(Rearming rearming, in Answer<Response> answer, bool replays)
     {
         _rearmings--;
-        _replay.OnAnswered(rearming);
+        _replay.OnAnswered(rearming, isLast: !IsRearming);
         if (IsRearming)
             ReplayCount++;
         if (answer.Code != ErrorCode.Ok)
@@ -226,7 +228,7 @@ internal sealed partial class WatchArmer(
             return;
         }
 
-        bool isComplete = answer.Body is SetWatchesResponse { IsComplete: true };
+        bool isComplete = replays && answer.Body is SetWatchesResponse { IsComplete: true };
         if (!isComplete && rearming.Watches.Count > 0)
             Log.ReplayIncomplete(core.Logger, rearming.Watches.Count, rearming.Request.RelativeZxid);
         foreach (SharedWatch watch in rearming.Watches)

@@ -238,6 +238,26 @@ public sealed class RearmingTests
     }
 
     [Fact]
+    public void A_znode_that_never_existed_is_not_told_as_deleted()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected(remembersAnswers: false);
+        EventReader reader = WatchStreamTests.Armed(scripted, "/a");
+        for (int round = 0; round < 2; round++)
+        {
+            ScriptedConnection next = scripted.Reconnect();
+            scripted.Accept(remembersAnswers: false);
+            next.AnswerLast<SetWatchesRequest>(30, Incomplete);
+            scripted.Clock.RunPosted();
+            next.AnswerLast<ExistsRequest>(30, body: null, ErrorCode.NoNode);
+            scripted.Clock.RunPosted();
+            next.AnswerLast<ExistsRequest>(30, new ExistsResponse(Stat(czxid: 0, mzxid: 0, pzxid: 5)));
+            scripted.Clock.RunPosted();
+        }
+
+        Assert.Equal([WatchEventType.Changed], reader.Read().Select(change => change.Type));
+    }
+
+    [Fact]
     public void An_event_that_the_reading_shows_is_not_told_again()
     {
         ScriptedClient scripted = ScriptedClient.Connected(remembersAnswers: false);

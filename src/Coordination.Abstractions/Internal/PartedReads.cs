@@ -2,35 +2,66 @@ using Coordination.Requests;
 
 namespace Coordination.Internal;
 
-/// <summary>Many reads that need not come from one state of the tree.</summary>
-internal static class PartedReads
+/// <summary>
+/// Makes many reads that need not come from one state of the tree. They go in one request, until an answer is too long
+/// for the server, the client or the network. Then they go in parts, one after the other, until the answers are short
+/// again. Make one call at a time.
+/// </summary>
+internal sealed class PartedReads(ICoordinationClient client, ReadOptions? options = null)
 {
+    private const int LeastPartBytes = 64 << 10;
+    private const int Whole = 1 << 10;
+
+    private int _part = Whole;
+    private long _partBytes = 1 << 20;
+
+    /// <summary>Whether the next call may need several requests.</summary>
+    public bool AreParted => _part < Whole;
+
     /// <summary>
-    /// Like <see cref="ICoordinationClient.ReadManyAsync"/>, but splits the reads in halves if the answer is longer
-    /// than the server or the client allows.
+    /// Whether a smaller request may succeed after this error. A read ends with a lost connection if several
+    /// connections did not bring its answer in time.
     /// </summary>
+    public static bool MayBeTooLong(Exception error) =>
+        error is RequestRejectedException { Code: ErrorCode.MarshallingError or ErrorCode.ConnectionLoss };
+
+    /// <summary>Goes on with a single read. The parts double up to about 1 MiB, or less if one has failed.</summary>
+    public void Part() => _part = 1;
+
+    /// <summary>Like <see cref="ICoordinationClient.ReadManyAsync"/>.</summary>
     /// <exception cref="RequestRejectedException"><see cref="ErrorCode.MarshallingError"/>: the answer to a single read
     /// is too long.</exception>
-    public static async ValueTask<IReadOnlyList<OperationResult>> ReadInPartsAsync(
-        this ICoordinationClient client, IReadOnlyList<IRequest> reads, ReadOptions? options,
-        CancellationToken cancellationToken)
+    public async ValueTask<IReadOnlyList<OperationResult>> ReadAsync(
+        IReadOnlyList<IRequest> reads, CancellationToken cancellationToken)
     {
-        try
-        {
-            return await client.ReadManyAsync(reads, options, cancellationToken).ConfigureAwait(false);
-        }
-        catch (RequestRejectedException tooLong) when (tooLong.Code == ErrorCode.MarshallingError && reads.Count > 1)
-        {
-            // The code below sends smaller requests.
-        }
-
         var results = new List<OperationResult>(reads.Count);
-        foreach (IRequest[] half in reads.Chunk((reads.Count + 1) / 2))
+        while (results.Count < reads.Count)
         {
-            results.AddRange(
-                await client.ReadInPartsAsync(half, options, cancellationToken).ConfigureAwait(false));
+            IRequest[] part = [.. reads.Skip(results.Count).Take(AreParted ? _part : int.MaxValue)];
+            try
+            {
+                IReadOnlyList<OperationResult> read =
+                    await client.ReadManyAsync(part, options, cancellationToken).ConfigureAwait(false);
+                results.AddRange(read);
+                if (AreParted)
+                    _part = (int)Math.Clamp(_partBytes * part.Length / BytesOf(read), 1, 2 * _part);
+            }
+            catch (Exception error) when (part.Length > 1 && MayBeTooLong(error))
+            {
+                _partBytes = AreParted ? Math.Max(LeastPartBytes, _partBytes / 4) : _partBytes;
+                Part();
+            }
         }
 
         return results;
     }
+
+    /// <summary>The bytes of the data and of the names in an answer; at least 1.</summary>
+    public static long BytesOf(IReadOnlyList<OperationResult> results) => 1 + results.Sum(
+        static result => result.Body switch
+        {
+            GetDataResponse znode => znode.Data.Length,
+            GetChildrenResponse parent => parent.Children.Sum(static name => (long)name.Length),
+            _ => 0,
+        });
 }

@@ -38,6 +38,12 @@ public interface IConnectionSink
             OnAnswer(xid, answer);
     }
 
+    /// <summary>A part of a long answer has come, so the server is not silent.</summary>
+    internal void OnPart()
+    {
+        // Most sinks wait without a limit.
+    }
+
     /// <summary>A watch has fired. The path is that of the ensemble, and the client removes its chroot.</summary>
     void OnEvent(WatchEvent change);
 

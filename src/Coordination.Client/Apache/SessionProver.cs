@@ -10,6 +10,12 @@ namespace Coordination.Apache;
 /// </summary>
 internal sealed class SessionProver(RequestPipe pipe, SessionMachine machine, TimeProvider clock)
 {
+    /// <summary>
+    /// The most znodes that are remembered. Others may delete them unnoticed, so the set would only grow. Beyond this
+    /// the root stands for them all, until the session ends.
+    /// </summary>
+    public const int MostHeld = 10_000;
+
     private readonly HashSet<ZPath> _held = [];
 
     /// <summary>A znode of the session becomes a lease, which others get when the session ends.</summary>
@@ -20,7 +26,12 @@ internal sealed class SessionProver(RequestPipe pipe, SessionMachine machine, Ti
     {
         if (machine.Session is not { RemembersAnswers: false })
             return true;
-        _held.Add(path);
+        if (!_held.Contains(ZPath.Root) && _held.Add(path) && _held.Count > MostHeld)
+        {
+            _held.Clear();
+            _held.Add(ZPath.Root);
+        }
+
         return machine.Proof.TryHold(clock.GetTimestamp());
     }
 

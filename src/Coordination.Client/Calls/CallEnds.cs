@@ -10,7 +10,7 @@ namespace Coordination.Calls;
 internal static class CallEnds
 {
     private const string BreaksConnections = "every connection broke while this request was unanswered: a server or "
-        + "a proxy may refuse the size of the request or of its answer";
+        + "a proxy may refuse the size of the request or of its answer, or the network may be too slow for it";
 
     private const string DeadlinePassed = "its Deadline has passed";
 

@@ -168,11 +168,12 @@ public static class CoordinationClientExtensions
         var found = new List<ZNode>(paths.Length);
         ReadOptions? reading = options is null
             ? null : new ReadOptions { FailFast = options.FailFast, Deadline = options.Deadline };
+        var parts = new PartedReads(client, reading);
         foreach (ZPath[] batch in paths.Chunk(BatchSize))
         {
             IRequest[] reads = [.. batch.Select(static child => (IRequest)new GetDataRequest(child))];
-            IReadOnlyList<OperationResult> results = await client.ReadInPartsAsync(
-                reads, reading, cancellationToken).ConfigureAwait(false);
+            IReadOnlyList<OperationResult> results =
+                await parts.ReadAsync(reads, cancellationToken).ConfigureAwait(false);
             for (int i = 0; i < batch.Length; i++)
             {
                 if (results[i].Body is GetDataResponse body)

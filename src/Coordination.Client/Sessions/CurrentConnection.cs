@@ -22,6 +22,9 @@ internal sealed class CurrentConnection(
     /// <summary>The same connection if its server is a third-party one; null otherwise.</summary>
     public OneModeConnection? OneMode { get; private set; }
 
+    /// <inheritdoc cref="ConnectionSink.PartAt" />
+    public long PartAt => _sink?.PartAt ?? long.MinValue;
+
     public bool Uses(ConnectionSink sink) => sink == _sink;
 
     /// <summary>Opens a connection and asks for a session on it.</summary>

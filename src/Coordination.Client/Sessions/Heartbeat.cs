@@ -5,6 +5,8 @@ internal sealed class Heartbeat
 {
     private SessionTimes _times;
     private long _dueAt;
+    private long _partAt;
+    private long _validUntil;
     private long? _unansweredSince;
 
     /// <summary>When the server was last heard from, a timestamp.</summary>
@@ -15,7 +17,7 @@ internal sealed class Heartbeat
 
     // The server must have had time to answer a heartbeat. If this process was paused, the silence was its own.
     private long SilentAt => _unansweredSince is { } sent
-        ? Math.Max(HeardAt + _times.SilenceLimit, sent + _times.HeartbeatEvery)
+        ? Math.Max(EndOfPatience(sent), sent + _times.HeartbeatEvery)
         : long.MaxValue;
 
     /// <summary>A server begins to serve the session.</summary>
@@ -31,6 +33,9 @@ internal sealed class Heartbeat
     public void Stop() => _unansweredSince = null;
 
     public void Heard(long now) => HeardAt = now;
+
+    /// <summary>Notes when the last part of a long answer came, and until when the session is proven.</summary>
+    public void HeardPart(long at, long validUntil) => (_partAt, _validUntil) = (at, validUntil);
 
     public void Answered(long now, long sentAt)
     {
@@ -49,5 +54,15 @@ internal sealed class Heartbeat
         _dueAt = now + _times.HeartbeatEvery;
         _unansweredSince = now;
         return true;
+    }
+
+    // A server that sends long answers is not silent. But the heartbeat waits behind them, so the client leaves in time
+    // to prove the session on a new connection. On Apache ZooKeeper a healthy proof is often that short already.
+    private long EndOfPatience(long sent)
+    {
+        long usual = HeardAt + _times.SilenceLimit;
+        if (_partAt < sent - _times.HeartbeatEvery || _times.Chain is not null)
+            return usual;
+        return Math.Min(Math.Max(usual, _partAt + _times.SilenceLimit), _validUntil - (_times.ValidFor / 4));
     }
 }

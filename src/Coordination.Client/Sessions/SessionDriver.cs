@@ -81,7 +81,7 @@ internal sealed partial class SessionDriver
     {
         _timer.Fired();
         ProveIfOverdue(now);
-        _machine.Tick(now);
+        _machine.Tick(now, _current.PartAt);
         CarryOut(now);
     }
 

@@ -63,8 +63,7 @@ internal sealed class SessionMachine
     {
         SessionPhase.Dialling => Math.Min(DialDue, ExpiryDue),
         SessionPhase.BackingOff => Math.Min(_dialAt, ExpiryDue),
-        SessionPhase.Up or SessionPhase.Preparing =>
-            Math.Min(Math.Min(_heartbeat.NextDue, _seekAt), ExpiryDue),
+        SessionPhase.Up or SessionPhase.Preparing => Math.Min(Math.Min(_heartbeat.NextDue, _seekAt), ExpiryDue),
         _ => long.MaxValue,
     };
 
@@ -113,8 +112,9 @@ internal sealed class SessionMachine
         CommitIfDue(now);
     }
 
-    public void Tick(long now)
+    public void Tick(long now, long partAt = long.MinValue)
     {
+        _heartbeat.HeardPart(partAt, ValidUntil);
         if (LoseIfOverdue(now))
             return;
         if (Phase == SessionPhase.Up && now >= _seekAt)

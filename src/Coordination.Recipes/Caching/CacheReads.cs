@@ -1,7 +1,6 @@
 using Coordination.Internal;
 using Coordination.Recipes.Internal;
 using Coordination.Recipes.WaitingLine;
-using Coordination.Requests;
 
 namespace Coordination.Recipes.Caching;
 
@@ -14,21 +13,25 @@ internal sealed class CacheReads(
 {
     // A heartbeat waits behind these bytes, and the session is lost if it waits too long: 1.3 s at 100 Mbit/s.
     private const int MostBytesOpen = 16 << 20;
+    private const int MostBytesOpenIfSlow = 256 << 10;
     private const int FirstRoom = 2;
 
     // About five seconds. After them the cache reports its failure.
     private const int MostThrottledInRow = 20;
 
-    private readonly CancellationTokenSource _stop =
-        CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-    private readonly Queue<(CacheBatch Batch, Task<CacheBatch.Answer> Answer)> _open = new();
-    private readonly List<CacheBatch> _unsent = []; // Empty, unless the server has refused a batch.
+    private static readonly TimeSpan SlowAnswer = TimeSpan.FromSeconds(1);
+
+    private readonly Queue<(CacheBatch Batch, long SentAt, Task<CacheBatch.Answer?> Answer)> _open = new();
+    private readonly List<CacheBatch> _unsent = []; // Empty, unless a batch has failed.
+    private PartedReads _parts = new(client);
+    private CancellationTokenSource? _stop; // Gives up the open batches.
 
     public int Count => _open.Count + _unsent.Count;
 
     /// <summary>
     /// How many batches may be on their way. The size of an answer is not known before it comes. So this number grows
-    /// by one with each answer while it is used up, and falls at once after a large answer or a refusal.
+    /// by one with each answer while it is used up, and falls at once after a large or slow answer, or a refusal.
+    /// A batch that is read in parts is alone, or later ones would overtake it.
     /// </summary>
     public int Room { get; private set; } = FirstRoom;
 
@@ -41,44 +44,42 @@ internal sealed class CacheReads(
     /// <summary>Waits for the answer to the oldest batch.</summary>
     public async ValueTask<CacheBatch.Answer> NextAsync()
     {
-        CacheBatch.Answer answer = await TakeAsync().ConfigureAwait(false);
-        long bytes = 1;
-        foreach (OperationResult result in answer.Results)
-            bytes += (result.Body as GetDataResponse)?.Data.Length ?? 0;
-        Room = (int)Math.Clamp(MostBytesOpen / bytes, 1, Count + 1 < Room ? Room : Room + 1);
-        return answer;
-    }
-
-    /// <summary>Gives up the batches that are on their way.</summary>
-    public async ValueTask DisposeAsync()
-    {
-        _stop.Cancel();
-        await DropAllAsync().ConfigureAwait(false);
-        _stop.Dispose();
-    }
-
-    // A busy server almost always refuses at least one batch of a large tree. The later batches are sent again too, as
-    // no answer may be older than the one before it.
-    private async ValueTask<CacheBatch.Answer> TakeAsync()
-    {
-        for (int throttled = 0; ; throttled++)
+        for (int throttled = 0; ;)
         {
             Send();
             try
             {
-                CacheBatch.Answer answer = await _open.Peek().Answer.ConfigureAwait(false);
-                _open.Dequeue();
-                return answer;
+                if (await _open.Peek().Answer.ConfigureAwait(false) is { } answer)
+                {
+                    Adapt(answer, _open.Dequeue().SentAt);
+                    return answer;
+                }
+
+                await TakeAllBackAsync().ConfigureAwait(false);
+                _parts.Part();
             }
             catch (RequestRejectedException busy) when (
                 busy.Code == ErrorCode.ThrottledOp && throttled < MostThrottledInRow)
             {
-                _unsent.InsertRange(0, _open.Select(static open => open.Batch));
-                await DropAllAsync().ConfigureAwait(false);
-                await PassingRefusal.PassAsync(client, _stop.Token).ConfigureAwait(false);
-                Room = 1;
+                // A busy server almost always refuses at least one batch of a large tree.
+                throttled++;
+                await TakeAllBackAsync().ConfigureAwait(false);
+                await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
             }
         }
+    }
+
+    /// <summary>Gives up the batches that are on their way.</summary>
+    public ValueTask DisposeAsync() => TakeAllBackAsync();
+
+    private void Adapt(CacheBatch.Answer answer, long sentAt)
+    {
+        // Changed znodes must be read together if possible: see CacheFold. A listing ends with a sync.
+        if (_parts.AreParted && (answer.Batch.Listing is null || answer.SyncedTo is not null))
+            _parts = new PartedReads(client);
+        int most = _parts.AreParted ? 1 : Count + 1 < Room ? Room : Room + 1;
+        int bytes = client.TimeProvider.GetElapsedTime(sentAt) > SlowAnswer ? MostBytesOpenIfSlow : MostBytesOpen;
+        Room = (int)Math.Clamp(bytes / PartedReads.BytesOf(answer.Results), 1, most);
     }
 
     private void Send()
@@ -86,25 +87,41 @@ internal sealed class CacheReads(
         while (_open.Count < Room && _unsent is [var batch, ..])
         {
             _unsent.RemoveAt(0);
-            _open.Enqueue((batch, SendAsync(batch)));
+            _stop ??= CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            _open.Enqueue((
+                batch,
+                client.TimeProvider.GetTimestamp(),
+                RepeatedCall.AcrossSessionsAsync(client, token => ReadAsync(batch, token), _stop.Token).AsTask()));
         }
     }
 
-    private Task<CacheBatch.Answer> SendAsync(CacheBatch batch) =>
-        RepeatedCall.AcrossSessionsAsync(client, token => ReadAsync(batch, token), _stop.Token).AsTask();
-
-    private async ValueTask DropAllAsync()
+    // The batches behind a failed one are sent again too, as no answer may be older than the one before it.
+    private async ValueTask TakeAllBackAsync()
     {
-        while (_open.TryDequeue(out (CacheBatch Batch, Task<CacheBatch.Answer> Answer) open))
-            await ((Task)open.Answer).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        using CancellationTokenSource? stop = _stop;
+        (_stop, Room) = (null, 1);
+        stop?.Cancel();
+        _unsent.InsertRange(0, _open.Select(static open => open.Batch));
+        while (_open.Count > 0)
+            await ((Task)_open.Dequeue().Answer).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    private async ValueTask<CacheBatch.Answer> ReadAsync(CacheBatch batch, CancellationToken stop)
+    /// <summary>Reads a batch. Returns null if it has to be read in parts.</summary>
+    private async ValueTask<CacheBatch.Answer?> ReadAsync(CacheBatch batch, CancellationToken stop)
     {
         if (batch.Requests.Count == 0)
             return new CacheBatch.Answer(batch, [], await SyncAsync(stop).ConfigureAwait(false));
-        return new CacheBatch.Answer(
-            batch, await client.ReadInPartsAsync(batch.Requests, options: null, stop).ConfigureAwait(false));
+        if (_parts.AreParted)
+            return new CacheBatch.Answer(batch, await _parts.ReadAsync(batch.Requests, stop).ConfigureAwait(false));
+        try
+        {
+            return new CacheBatch.Answer(
+                batch, await client.ReadManyAsync(batch.Requests, options: null, stop).ConfigureAwait(false));
+        }
+        catch (Exception error) when (PartedReads.MayBeTooLong(error))
+        {
+            return null;
+        }
     }
 
     /// <summary>Lets the stream tell how far it is. Returns a zxid that is not older than any answer so far.</summary>

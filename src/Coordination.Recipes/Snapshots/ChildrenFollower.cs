@@ -91,14 +91,15 @@ internal static class ChildrenFollower
         CancellationToken cancellationToken)
     {
         var read = new Dictionary<string, ZNode?>(names.Count, StringComparer.Ordinal);
+        var parts = new PartedReads(client);
         foreach (string[] batch in names.Chunk(ReadBatch.Size))
         {
             IRequest[] reads = [.. batch.Select(name => (IRequest)new GetDataRequest(parent / name))];
 
             // Each batch is repeated by itself: a busy server almost always refuses at least one of many.
             IReadOnlyList<OperationResult> results = await RepeatedCall.UntilAnsweredAsync(
-                client, token => client.ReadInPartsAsync(reads, options: null, token), PassingRefusal.IsOfLook,
-                cancellationToken).ConfigureAwait(false);
+                client, token => parts.ReadAsync(reads, token), PassingRefusal.IsOfLook, cancellationToken)
+                .ConfigureAwait(false);
             for (int i = 0; i < batch.Length; i++)
             {
                 // A child that this process has no right to read is left out, like one that is not there.

@@ -29,9 +29,11 @@ internal sealed class AnswerRelay(
     public DecodeFault Take(ReceiveBuffer received)
     {
         FrameStatus status;
+        int rounds = 0;
         DecodeFault fault = DecodeFault.None;
         do
         {
+            rounds++;
             status = received.TryTakeHead(
                 intake.MaxFrameBytes, ReplyHeader.Length, out ReadOnlySpan<byte> frame, out int length);
             if (status == FrameStatus.Complete)
@@ -40,6 +42,8 @@ internal sealed class AnswerRelay(
         while (status == FrameStatus.Complete && fault == DecodeFault.None);
 
         TellAnswers();
+        if (rounds == 1 && !isOver())
+            sink.OnPart();
         return status == FrameStatus.Malformed ? DecodeFault.OverLimit : fault;
     }
 

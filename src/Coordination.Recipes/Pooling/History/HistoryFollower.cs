@@ -67,7 +67,7 @@ internal sealed class HistoryFollower(
         ZPath[] unread = [.. history.Unread.Take(ReadsAtOnce)];
         IRequest[] reads = [.. unread.Select(static path => (IRequest)new GetDataRequest(path))];
         IReadOnlyList<OperationResult> results = await RepeatedCall.UntilAnsweredAsync(
-            client, token => client.ReadInPartsAsync(reads, options: null, token), PassingRefusal.IsOfLook,
+            client, token => new PartedReads(client).ReadAsync(reads, token), PassingRefusal.IsOfLook,
             cancellationToken).ConfigureAwait(false);
 
         // The answer may show later changes, whose events have usually come before it.

@@ -1,3 +1,4 @@
+using Coordination.Apache;
 using Coordination.Internal;
 using Coordination.Requests;
 using Coordination.Tests.Client.Scripted;
@@ -61,6 +62,18 @@ public sealed class ForeignSessionTests
         Pass(seconds: 10);
 
         Assert.Equal((1, 1), (checks, Checks));
+        Assert.True(Client.Session.IsValid);
+    }
+
+    [Theory, InlineData(SessionProver.MostHeld, "/0"), InlineData(SessionProver.MostHeld + 1, "/")]
+    public void The_root_stands_for_more_znodes_than_are_remembered(int znodes, string path)
+    {
+        for (int i = 0; i < znodes; i++)
+            _ = Client.CreateAsync($"/{i}", mode: CreateMode.Ephemeral).AsTask();
+        Pass(seconds: 12);
+
+        var check = (MultiRequest)_scripted.Server.SentOf<MultiRequest>().Last().Body;
+        Assert.Equal([new CheckVersionRequest(path, -1)], check.Operations);
         Assert.True(Client.Session.IsValid);
     }
 

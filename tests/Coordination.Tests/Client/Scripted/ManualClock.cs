@@ -21,6 +21,14 @@ internal sealed class ManualClock : FakeTimeProvider, IWorkScheduler
             item.Execute();
     }
 
+    /// <summary>Runs the next posted item; false if there is none.</summary>
+    public bool RunOne()
+    {
+        _posted.TryDequeue(out IThreadPoolWorkItem? item);
+        item?.Execute();
+        return item is not null;
+    }
+
     /// <summary>Moves time and runs what comes of it.</summary>
     public void Pass(TimeSpan time)
     {

@@ -32,12 +32,13 @@ internal sealed class ObstructedTransport(ITransport inner) : ITransport
     private sealed class Connection(ObstructedTransport transport, ITransport inner, IConnectionSink sink)
         : RelayedConnection(inner, sink)
     {
-        private bool _isSilent;
+        private readonly HashSet<int> _unanswered = [];
 
         public override void Send<T>(in RequestHeader header, in T request)
         {
             (RequestHeader at, T what) = (header, request);
-            _isSilent |= transport.LosesAnswer?.Invoke(request) == true;
+            if (transport.LosesAnswer?.Invoke(request) == true || _unanswered.Count > 0)
+                _unanswered.Add(header.Xid);
             if (transport.Refuses?.Invoke(request) is { } code)
                 Sink.OnAnswer(header.Xid, new Answer<Response>(Zxid.None, code, null));
             else if (transport.Holds?.Invoke(request) == true)
@@ -48,7 +49,7 @@ internal sealed class ObstructedTransport(ITransport inner) : ITransport
 
         public override void OnAnswer(int xid, in Answer<Response> answer)
         {
-            if (!_isSilent)
+            if (!_unanswered.Contains(xid))
                 Sink.OnAnswer(xid, answer);
         }
 

@@ -231,9 +231,10 @@ internal sealed partial class PresentZnode : IAsyncDisposable
         {
             await PassingRefusal.PassAsync(_client, _stop.Token).ConfigureAwait(false);
         }
-        catch (RequestRejectedException refused)
+        catch (RequestRejectedException refused) when (!PassingRefusal.IsOfRead(refused, wanted.Data.Length))
         {
-            if (!TryRefuse(wanted, refused))
+            // Only a read is refused for lost connections. A write before it may have happened.
+            if (!TryRefuse(wanted, refused.Code == ErrorCode.ConnectionLoss ? LateRefusal.Of(refused) : refused))
                 throw;
         }
 

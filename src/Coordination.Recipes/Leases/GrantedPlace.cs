@@ -195,11 +195,11 @@ internal sealed class GrantedPlace : IGuardingLease, IZnodeFollower, IYoungLease
             return new ValueTask<bool>(false);
         }
 
-        return stat.Version == _seenVersion ? new ValueTask<bool>(true) : ReadWishAsync(stat.Version);
+        return stat.Version == _seenVersion ? new ValueTask<bool>(true) : ReadWishAsync(stat);
     }
 
     // Another client has written the znode: it may ask for the lock.
-    private async ValueTask<bool> ReadWishAsync(int version)
+    private async ValueTask<bool> ReadWishAsync(Stat stat)
     {
         try
         {
@@ -207,13 +207,13 @@ internal sealed class GrantedPlace : IGuardingLease, IZnodeFollower, IYoungLease
             if (znode is { } written && ContenderData.IsRevoked(written.Data.Span))
                 Signal().Tell(Revocation());
         }
-        catch (RequestRejectedException refused) when (!PassingRefusal.IsOfLook(refused))
+        catch (RequestRejectedException refused) when (!PassingRefusal.IsOfRead(refused, stat.DataLength))
         {
-            // Data that this client may not read asks for nothing.
+            // Data that this client cannot read asks for nothing.
         }
 
         // After a refusal that passes, the next look finds this version again.
-        _seenVersion = version;
+        _seenVersion = stat.Version;
         return true;
     }
 }

@@ -37,7 +37,11 @@ internal sealed partial class LossSignal : IThreadPoolWorkItem
     public CancellationToken Token { get; }
 
     /// <summary>Tells of a loss although the session stands.</summary>
-    public void Declare() => _scheduler.PostApart(this);
+    public void Declare()
+    {
+        _session.Unregister(); // A lost lease may never be given back, and the session may stand for months.
+        _scheduler.PostApart(this);
+    }
 
     /// <summary>The lease was given back: the token is not cancelled after this.</summary>
     public void Stop()

@@ -48,6 +48,32 @@ internal static class ContainerParent
         }
     }
 
+    /// <summary>
+    /// Lets the server remove the containers of a caller that has given up before its first child. A server keeps a
+    /// container that never had a child. So this gives it one, and deletes that in the same transaction.
+    /// </summary>
+    public static async Task AbandonAsync(ICoordinationClient client, ZPath path)
+    {
+        try
+        {
+            CancellationToken lost = client.Session.OwnLost();
+            Stat? found = null;
+            while (!path.IsRoot && (found = await client.ExistsAsync(path, null, lost).ConfigureAwait(false)) is null)
+                path = path.Parent; // Only ancestors were created.
+            if (found is { Cversion: 0, DataLength: 0 })
+            {
+                ZPath child = path / "coordination-unused";
+                await client.Transaction().Create(child).Delete(child)
+                    .CommitAsync(cancellationToken: lost).ConfigureAwait(false);
+            }
+        }
+        catch (Exception failed) when (
+            failed is CoordinationException or OperationCanceledException or ObjectDisposedException)
+        {
+            // An empty znode stays until the path is used again.
+        }
+    }
+
     /// <summary>Whether an error means that the client's chroot does not exist.</summary>
     public static bool IsOfRoot(RequestRejectedException error) => error.Path is { IsRoot: true };
 

@@ -37,6 +37,7 @@ internal sealed class ContenderLine(
         ContenderPrefix prefix, string id, CancellationToken cancellationToken)
     {
         bool isAmbiguous = false;
+        bool isFirst = false;
         byte[] data = ContenderData.Of(id);
         while (true)
         {
@@ -57,8 +58,8 @@ internal sealed class ContenderLine(
             catch (RequestRejectedException missing) when (missing.Code == ErrorCode.NoNode)
             {
                 // This contender is the first one here, or the server has removed the container after the last one.
-                await ContainerParent.EnsureAsync(client, parent, parentMode, cancellationToken)
-                    .ConfigureAwait(false);
+                isFirst = true;
+                await EnsureParentAsync(cancellationToken).ConfigureAwait(false);
             }
             catch (RequestRejectedException busy) when (isAmbiguous && PassingRefusal.IsOfLook(busy))
             {
@@ -81,6 +82,8 @@ internal sealed class ContenderLine(
             catch (OperationCanceledException)
             {
                 _ = RemoveAsync(prefix, client.Session);
+                if (isFirst)
+                    AbandonParent();
                 throw;
             }
         }
@@ -281,6 +284,26 @@ internal sealed class ContenderLine(
                 return;
             }
         }
+    }
+
+    private async ValueTask EnsureParentAsync(CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        try
+        {
+            await ContainerParent.EnsureAsync(client, parent, parentMode, cancellationToken).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException)
+        {
+            AbandonParent();
+            throw;
+        }
+    }
+
+    private void AbandonParent()
+    {
+        if (parentMode == CreateMode.Container)
+            _ = ContainerParent.AbandonAsync(client, parent);
     }
 
     private async Task AbandonAsync(Contender contender)

@@ -25,6 +25,10 @@ internal static class PassingRefusal
     public static bool IsOfLook(RequestRejectedException error) =>
         Is(error) && error.Code != ErrorCode.ConnectionLoss;
 
+    /// <summary>As <see cref="IsOfLook"/>, for data of a known length. Short data breaks no connection.</summary>
+    public static bool IsOfRead(RequestRejectedException error, int bytes) =>
+        bytes <= BrokenConnections.Harmless ? Is(error) : IsOfLook(error);
+
     /// <summary>Pauses. A cancellation ends the pause and throws nothing: the next request does.</summary>
     public static ValueTask PassAsync(ICoordinationClient client, CancellationToken cancellationToken) =>
         WaitAsync(client, Pause, cancellationToken);

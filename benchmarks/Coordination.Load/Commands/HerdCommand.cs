@@ -31,17 +31,27 @@ internal static class HerdCommand
         {
             await using LoadServer cluster = await CommonFlags.ServerAsync(server, options);
             await using Herd herd = await Herd.ConnectAsync(cluster, clients);
-            report.Say($"{one.Name}: {await MeasureAsync(one, herd, limit)}");
-            isGood &= herd.Done == clients && herd.LostSessions == 0;
+            (string line, bool isDone) = await MeasureAsync(one, herd, limit);
+            report.Say($"{one.Name}: {line}");
+            isGood &= isDone && herd.LostSessions == 0;
         }
 
         return isGood ? 0 : 1;
     }
 
-    private static async Task<string> MeasureAsync(HerdCase one, Herd herd, TimeSpan limit)
+    private static async Task<(string Line, bool IsDone)> MeasureAsync(HerdCase one, Herd herd, TimeSpan limit)
     {
         using var end = new CancellationTokenSource();
-        await (one.PrepareAsync?.Invoke(herd, end.Token) ?? Task.CompletedTask);
+        try
+        {
+            await (one.PrepareAsync?.Invoke(herd, end.Token) ?? Task.CompletedTask);
+        }
+        catch (CoordinationException failure)
+        {
+            await end.CancelAsync();
+            return ($"The preparation has failed. {failure.Message}", false);
+        }
+
         long before = await CountRequestsAsync(herd.Cluster);
         long began = Stopwatch.GetTimestamp();
         end.CancelAfter(limit);
@@ -54,7 +64,9 @@ internal static class HerdCommand
         if (!one.EndsMember && herd.LostSessions == 0) // Otherwise a member may be without a quorum, and not count.
             line += $", {(await CountRequestsAsync(herd.Cluster) - before) / herd.Clients.Count:N0} requests each";
         await end.CancelAsync();
-        return run.Exception?.InnerException is { } error ? $"{line}. {error.Message}" : line;
+        return run.IsCompletedSuccessfully
+            ? (line, true)
+            : ($"{line}. {run.Exception?.InnerException?.Message ?? "The time is over."}", false);
     }
 
     private static async Task<long> CountRequestsAsync(LoadServer cluster) =>

@@ -28,8 +28,11 @@ internal sealed class Herd : IAsyncDisposable
 
     public IReadOnlyList<CoordinationClient> Clients { get; }
 
-    /// <summary>How many clients have finished the work of the last <see cref="EachAsync"/>.</summary>
+    /// <summary>How many clients have finished the work of <see cref="FinishAsync"/>.</summary>
     public int Done => Volatile.Read(ref _done);
+
+    /// <summary>The watch of each client, if the case has one. It ends with the last event.</summary>
+    public IReadOnlyList<Task> Watches { get; set; } = [];
 
     public int LostSessions => _sessionsLost.Count(static lost => lost.IsCancellationRequested);
 
@@ -44,15 +47,15 @@ internal sealed class Herd : IAsyncDisposable
 
     /// <summary>Lets all clients begin a piece of work at once.</summary>
     /// <param name="work">Gets a client and its number.</param>
-    public Task EachAsync(Func<CoordinationClient, int, Task> work)
+    public Task EachAsync(Func<CoordinationClient, int, Task> work) =>
+        Task.WhenAll(Clients.Select((client, number) => Task.Run(() => work(client, number))));
+
+    /// <summary>As <see cref="EachAsync"/>, for the last piece of a case.</summary>
+    public Task FinishAsync(Func<CoordinationClient, int, Task> work) => EachAsync(async (client, number) =>
     {
-        _done = 0;
-        return Task.WhenAll(Clients.Select((client, number) => Task.Run(async () =>
-        {
-            await work(client, number);
-            Interlocked.Increment(ref _done);
-        })));
-    }
+        await work(client, number);
+        Interlocked.Increment(ref _done);
+    });
 
     public async ValueTask DisposeAsync() =>
         await Task.WhenAll(Clients.Append(Operator).Select(static client => client.DisposeAsync().AsTask()));

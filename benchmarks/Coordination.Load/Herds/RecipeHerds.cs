@@ -24,18 +24,18 @@ internal static class RecipeHerds
             await client.Queue(Herd.Path).PutAsync("item", token);
             await (await client.Queue(Herd.Path).TakeAsync(token)).CompleteAsync(token);
         }),
-        new("group", static (herd, token) => herd.EachAsync(async (client, number) =>
+        new("group", static (herd, token) => herd.FinishAsync(async (client, number) =>
         {
             await client.Group(Herd.Path).JoinAsync($"{number}", token);
             await client.Group(Herd.Path).WatchAsync(token)
                 .FirstAsync(view => view.Members.Count == herd.Clients.Count, token);
         })),
-        new("barrier", static (herd, token) => herd.EachAsync(async (client, _) =>
+        new("barrier", static (herd, token) => herd.FinishAsync(async (client, _) =>
             await (await client.DoubleBarrier(Herd.Path, herd.Clients.Count).EnterAsync(token)).LeaveAsync(token))),
     ];
 
     private static HerdCase Each(string name, Func<CoordinationClient, int, CancellationToken, Task> work) =>
-        new(name, (herd, token) => herd.EachAsync((client, number) => work(client, number, token)));
+        new(name, (herd, token) => herd.FinishAsync((client, number) => work(client, number, token)));
 
     private static HerdCase Lease(string name, Func<CoordinationClient, int, CancellationToken, Task<ILease>> take) =>
         Each(name, async (client, number, token) => await (await take(client, number, token)).DisposeAsync());
@@ -45,7 +45,7 @@ internal static class RecipeHerds
     {
         await herd.Operator.EnsurePathAsync(Herd.Path, cancellationToken: token);
         Task resized = ResizeWhenAllWaitAsync();
-        await herd.EachAsync(async (client, _) =>
+        await herd.FinishAsync(async (client, _) =>
         {
             await using ILease permit = await client.Semaphore(Herd.Path, Permits).AcquireAsync(token);
             await resized;

@@ -1,10 +1,11 @@
+using System.Diagnostics;
 using Coordination.Load.Servers;
 
 namespace Coordination.Load.Herds;
 
 /// <summary>
-/// All clients watch one subtree while something happens to it or to the cluster. A client is done when a later request
-/// is answered.
+/// All clients watch one subtree while something happens to it or to the cluster. After a fault or a deletion, a client
+/// is done when its watch tells of a later change.
 /// </summary>
 internal static class WatchingHerds
 {
@@ -12,6 +13,7 @@ internal static class WatchingHerds
     private const int LargeBytes = 1_000_000;
     private const int WritesPerBurst = 200;
 
+    private static readonly ZPath Last = Herd.Path / "last";
     private static readonly TimeSpan BetweenBursts = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(5);
 
@@ -19,7 +21,7 @@ internal static class WatchingHerds
     [
         Fault("leader-killed", static cluster => SignalLeader(cluster, Signal.Kill)),
         Fault("leader-stopped", static cluster => SignalLeader(cluster, Signal.Stop)),
-        Fault("leader-ended", static cluster => SignalLeader(cluster, Signal.Terminate)),
+        Fault("leader-ended", EndLeaderAsync),
         Fault("all-killed", static cluster => cluster.RestartAsync()),
         new("mass-deletion", DeleteAsync) { PrepareAsync = CreateEphemeralsAsync },
         new("large-value", ReadLargeValueAsync) { PrepareAsync = WatchAsync },
@@ -29,7 +31,7 @@ internal static class WatchingHerds
     private static HerdCase Fault(string name, Func<LoadServer, Task> fault) => new(name, async (herd, token) =>
     {
         await fault(herd.Cluster);
-        await ReadAsync(herd, token);
+        await HearLastAsync(herd, token);
     })
     {
         EndsMember = true,
@@ -45,6 +47,13 @@ internal static class WatchingHerds
     {
         Signals.Send(cluster.ProcessIds[0], signal);
         return Task.CompletedTask;
+    }
+
+    private static async Task EndLeaderAsync(LoadServer cluster)
+    {
+        using var leader = Process.GetProcessById(cluster.ProcessIds[0]);
+        Signals.Send(leader.Id, Signal.Terminate);
+        await leader.WaitForExitAsync();
     }
 
     private static async Task CreateEphemeralsAsync(Herd herd, CancellationToken token)
@@ -65,35 +74,58 @@ internal static class WatchingHerds
         do
             await ReadAsync(herd, token);
         while (await herd.Clients[0].ExistsAsync(Herd.Path, cancellationToken: token) is { NumChildren: > 0 });
+        await HearLastAsync(herd, token);
     }
 
     private static async Task ReadLargeValueAsync(Herd herd, CancellationToken token)
     {
         await herd.Operator.SetAsync(Herd.Path, new byte[LargeBytes], token);
-        await ReadAsync(herd, token);
+        await herd.FinishAsync((client, _) => ReadAsync(client, token));
     }
 
     private static Task WriteLargeValuesAsync(Herd herd, CancellationToken token)
     {
         byte[] data = new byte[LargeBytes];
-        return herd.EachAsync((client, _) => RepeatAsync(() => client.SetAsync("/", data, token).AsTask(), token));
+        return herd.FinishAsync((client, _) => RepeatAsync(() => client.SetAsync("/", data, token).AsTask(), token));
     }
 
     private static async Task WatchAsync(Herd herd, CancellationToken token)
     {
         await herd.Operator.EnsurePathAsync(Herd.Path, cancellationToken: token);
         await ReadAsync(herd, token);
-        foreach (CoordinationClient client in herd.Clients)
-            _ = client.WatchAsync(Herd.Path, new WatchOptions { Recursive = true }, token).CountAsync(token).AsTask();
+        herd.Watches = [.. herd.Clients.Select(client => WatchForLastAsync(client, token))];
         await ReadAsync(herd, token); // A client sends its requests in order, so its watch is armed now.
     }
 
+    private static async Task WatchForLastAsync(CoordinationClient client, CancellationToken token)
+    {
+        await foreach (WatchEvent change in client.WatchAsync(Herd.Path, new WatchOptions { Recursive = true }, token))
+        {
+            bool isTold = change.Path == Last;
+            if (change is { Type: WatchEventType.Changed } && Last.IsAtOrBelow(change.Path))
+                await RepeatAsync(async () => isTold = await client.ExistsAsync(Last, token) is not null, token);
+            if (isTold)
+                return;
+        }
+
+        throw new InvalidOperationException("A watch has ended before its last event.");
+    }
+
+    private static async Task HearLastAsync(Herd herd, CancellationToken token)
+    {
+        await RepeatAsync(() => herd.Clients[0].EnsurePathAsync(Last, cancellationToken: token).AsTask(), token);
+        await herd.FinishAsync((_, number) => herd.Watches[number]);
+    }
+
+    private static Task ReadAsync(Herd herd, CancellationToken token) =>
+        herd.EachAsync((client, _) => ReadAsync(client, token));
+
     // The answer follows all events of earlier writes.
-    private static Task ReadAsync(Herd herd, CancellationToken token) => herd.EachAsync(async (client, _) =>
+    private static async Task ReadAsync(CoordinationClient client, CancellationToken token)
     {
         await RepeatAsync(() => client.SyncAsync(Herd.Path, token).AsTask(), token);
         await RepeatAsync(() => client.GetAsync(Herd.Path, token).AsTask(), token);
-    });
+    }
 
     // These changes fire no watch, but a returning client has to be compared with all that it has missed.
     private static async Task WriteElsewhereAsync(CoordinationClient writer, CancellationToken token)

@@ -90,6 +90,7 @@ public sealed class LoadToolTests
     [Theory]
     [InlineData("herd --only resize --clients 8", "resize: 8 of 8 done")]
     [InlineData("herd --only large-value --clients 3", "large-value: 3 of 3 done")]
+    [InlineData("herd --only leader-ended --clients 3", "leader-ended: 3 of 3 done")]
     [InlineData("growth --columns 2 --seconds 0.01", "  a set that fires one ")]
     [InlineData("compare --only busy-set --rounds 1 --seconds 0.3 --warm-up 0.1 --first-warm-up 0.4", "busy-set: p99")]
     [InlineData("compare --only snapshot --rounds 1 --seconds 0.3 --first-warm-up 0.1", "snapshot: bare server: ")]

@@ -207,8 +207,7 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// <summary>The limit of the <see cref="Backlog"/>, in bytes.</summary>
     internal long BacklogBytes { get; set; } = Backlog.DefaultBytes;
 
-    /// <summary>The bytes from which on there are <see cref="DeferredWrites"/>.</summary>
-    internal long UncommittedBytes { get; set; } = DeferredWrites.DefaultBytes;
+    internal CommandWindow Window { get; set; } = new(CommandWindow.DefaultBytes);
 
     /// <summary>Called with each command before it is applied; for simulations.</summary>
     internal Action<ClusterOrigin, Tree.Commands.Command>? Applied { get; set; }

@@ -1,5 +1,6 @@
 using Coordination.Raft;
 using Coordination.Raft.Log;
+using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
 
 namespace Coordination.Testing;
@@ -16,6 +17,9 @@ internal sealed class ClusterAudit(Action<string> fail)
 
     // By index, from 1. An entry was committed in the term of the first replica that applied it, or earlier.
     private readonly List<(long Term, long CommittedIn)> _committed = [];
+
+    // The number of the last committed command of each start of a replica. A start draws the high bits at random.
+    private readonly Dictionary<(byte Replica, long HighBits), long> _lastNumbers = [];
 
     // A commit may rest on an earlier configuration than the present one, so the smallest counts.
     private int _fewestVoters = int.MaxValue;
@@ -52,6 +56,8 @@ internal sealed class ClusterAudit(Action<string> fail)
         if (!_entries.TryGetValue(entry.Position, out KnownEntry? known))
             _entries.Add(entry.Position, known = new KnownEntry(content));
         known.TermBefore ??= termBefore;
+        if (entry.Kind == EntryKind.Command && EntryOrigin.TryRead(entry.Payload.Span, out EntryOrigin origin))
+            known.Origin = origin;
         if (known.Content != content)
             fail($"Two different entries have index {entry.Index} and term {entry.Term}.");
         else if (termBefore is not null && known.TermBefore != termBefore)
@@ -82,11 +88,24 @@ internal sealed class ClusterAudit(Action<string> fail)
         int holders = _entries.GetValueOrDefault(entry)?.Holders.Count ?? 0;
         if (entry.Index > 1 && holders <= _fewestVoters / 2)
             fail($"Entry {entry.Index} is committed, and has been on {holders} of {_fewestVoters} disks.");
+        if (_entries.GetValueOrDefault(entry)?.Origin is { } origin)
+            CheckNumber(entry.Index, origin);
+    }
+
+    // A leader recognizes repeated commands by their numbers.
+    private void CheckNumber(long index, EntryOrigin origin)
+    {
+        (byte, long) start = (origin.Replica, origin.Number >> 24);
+        if (_lastNumbers.TryGetValue(start, out long last) && origin.Number <= last)
+            fail($"Entry {index} commits a command of replica {origin.Replica} twice, or out of order.");
+        _lastNumbers[start] = origin.Number;
     }
 
     private sealed record KnownEntry((EntryKind Kind, uint Checksum) Content)
     {
         public long? TermBefore { get; set; }
+
+        public EntryOrigin? Origin { get; set; }
 
         public HashSet<byte> Holders { get; } = [];
     }

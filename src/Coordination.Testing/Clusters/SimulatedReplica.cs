@@ -258,7 +258,9 @@ internal sealed class SimulatedReplica : ITransport
         options.Applied = DrawWorkPerCommand(process.TimeProvider, random.Fork("applying"));
         options.AppliesOn = DrawApplierQueue(process.TimeProvider);
         if (options.AppliesOn is not null)
-            (options.BacklogBytes, options.UncommittedBytes) = (4 << 10, 256); // So that a slow replica reaches them.
+            options.BacklogBytes = 4 << 10; // So that a slow replica reaches it.
+        if (_cluster.Mix.ShrinksWindows)
+            options.Window = new CommandWindow(64 << (3 * random.Fork("window").Next(3)));
         var storage = new StorageOptions
         {
             SegmentBytes = _cluster.SegmentBytes,

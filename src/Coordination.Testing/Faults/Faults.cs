@@ -199,6 +199,9 @@ public sealed class Faults
     /// <summary>See <see cref="SimulatedNetwork.StrayChance"/>. A swarm does not vary it.</summary>
     internal double StrayMessage { get; set; }
 
+    /// <summary>Whether replicas let short writes wait and overtake each other, as they do with large ones.</summary>
+    internal bool ShrinksWindows { get; set; }
+
     /// <summary>Whether the damage before a replacement is a sector in the wrong place, not a flipped bit.</summary>
     internal bool MisdirectsWrites { get; set; }
 

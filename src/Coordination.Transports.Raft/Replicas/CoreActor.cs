@@ -1,5 +1,6 @@
 using Coordination.Internal;
 using Coordination.Raft;
+using Coordination.Transports.Raft.Internal;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Work;
 
@@ -33,8 +34,6 @@ internal sealed class CoreActor(
     IWorkScheduler scheduler,
     Action<Exception> fail) : Actor<CoreMessage>(scheduler, fail)
 {
-    private const int MostBytesPerMessage = 64 << 10; // See RaftConfig.
-
     // This replica's answers and pings wait behind these bytes. If they wait for an election time-out, the leader
     // takes the replica for lost.
     private const long MostBytesHandedOn = 2 << 20;
@@ -170,7 +169,8 @@ internal sealed class CoreActor(
         }
 
         // A deferred write may have been overtaken. But a leader recognizes a repeated command by the rising numbers.
-        Proposed command = wanted.Number > _lastAdded ? wanted : wanted.Renumber(_self, _lastAdded + 1);
+        Proposed command = wanted.Number > _lastAdded || PlantedBugs.IsOn(PlantedReplicaBugs.KeepsOvertakenNumber)
+            ? wanted : wanted.Renumber(_self, _lastAdded + 1);
         _lastAdded = command.Number;
         _awaited.Add(command);
         _own.Add(command);
@@ -258,7 +258,7 @@ internal sealed class CoreActor(
         if (core.Leader == 0 || core.Term != _begunTerm)
             return;
         long most = core.Leader == _self ? long.MaxValue : MostBytesHandedOn;
-        for (ReadOnlyMemory<Proposal> next; !(next = _own.Take(MostBytesPerMessage, most)).IsEmpty;)
+        for (ReadOnlyMemory<Proposal> next; !(next = _own.Take(deferred.Window.MessageBytes, most)).IsEmpty;)
         {
             if (core.Leader == _self)
                 core.Step(new RaftInput.Propose(next));

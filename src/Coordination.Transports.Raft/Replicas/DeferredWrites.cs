@@ -8,28 +8,27 @@ namespace Coordination.Transports.Raft.Replicas;
 /// may need longer than a session's time-out. Here the connections take turns. Handshakes, the ensemble's own commands
 /// and small writes of other connections do not wait. Only the core's thread uses this class.
 /// </summary>
-/// <param name="enough">The uncommitted bytes from which on writes wait.</param>
-internal sealed class DeferredWrites(long enough)
+internal sealed class DeferredWrites(CommandWindow window)
 {
-    /// <summary>The window of a leader for one follower, so more would not be sent sooner.</summary>
-    public const long DefaultBytes = 4 << 20;
-
     private readonly Dictionary<EnsembleConnection, Queue<Proposed>> _writes = [];
     private readonly Queue<EnsembleConnection> _turns = new();
     private long _takenInTurn; // In bytes, or a client with small writes would get one for each large one of another.
     private long _overtaken; // The bytes of small writes since there last was room.
+
+    public CommandWindow Window => window;
 
     /// <summary>Keeps a command, unless it may go on at once.</summary>
     /// <param name="command">The command.</param>
     /// <param name="uncommitted">The bytes of the uncommitted commands that have gone on.</param>
     public bool TryDefer(in Proposed command, long uncommitted)
     {
-        if ((_turns.Count == 0 && uncommitted < enough) || command.Origin is not LoggedWrite { Connection: var writer })
+        if ((_turns.Count == 0 && uncommitted < window.Bytes)
+            || command.Origin is not LoggedWrite { Connection: var writer, Bytes: var bytes })
             return false;
         if (!_writes.TryGetValue(writer, out Queue<Proposed>? writes))
         {
             // Small writes have a limit too, or a flood of them would keep the others waiting for ever.
-            if (command.Payload.Length <= EnsembleLimits.SmallWriteBytes && _overtaken < enough / 16)
+            if (bytes <= EnsembleLimits.SmallWriteBytes && _overtaken < window.OvertakingBytes)
             {
                 _overtaken += command.Payload.Length;
                 return false;
@@ -47,7 +46,7 @@ internal sealed class DeferredWrites(long enough)
     public bool TryTake(long uncommitted, out Proposed write)
     {
         write = default;
-        if (uncommitted >= enough)
+        if (uncommitted >= window.Bytes)
             return false;
         _overtaken = 0;
         if (!_turns.TryPeek(out EnsembleConnection? writer))
@@ -55,7 +54,7 @@ internal sealed class DeferredWrites(long enough)
         Queue<Proposed> writes = _writes[writer];
         write = writes.Dequeue();
         _takenInTurn += write.Payload.Length;
-        if (writes.Count == 0 || _takenInTurn >= enough / 8)
+        if (writes.Count == 0 || _takenInTurn >= window.TurnBytes)
         {
             _takenInTurn = 0;
             EndTurn(_turns.Dequeue());

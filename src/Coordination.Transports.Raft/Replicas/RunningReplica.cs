@@ -293,7 +293,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         if (_options.AllowReconfiguration && !IsAlone)
             new Reconfigurer(ChangeAsync, _roster, Ensemble, time).Serve(_standing);
         parts.Core = new CoreActor(
-            core, parts, _exchanges, _roster, changes, levels, new DeferredWrites(_options.UncommittedBytes),
+            core, parts, _exchanges, _roster, changes, levels, new DeferredWrites(_options.Window),
             _random.NextInt64(), time, _scheduler, Fail);
         parts.Watch = new ReplicaWatch(_roster, core, parts, Ensemble, apart);
         _standing.Changed = IsAlone ? null : parts.Watch.OnLed;

@@ -20,6 +20,7 @@ public sealed class AuditPlantedBugTests
     [InlineData(PlantedRaftBugs.VotesForOldLogs, "lacks the committed entry")]
     [InlineData(PlantedStorageBugs.ForgetsDirectory, "is not synced")]
     [InlineData(PlantedStorageBugs.ForgetsVotes, "has forgotten term")]
+    [InlineData(PlantedReplicaBugs.KeepsOvertakenNumber, "twice, or out of order")]
     public async Task The_audit_of_a_cluster_finds_a_planted_bug(string bug, string report)
     {
         using IDisposable planted = SeedHunt.Plant(bug);

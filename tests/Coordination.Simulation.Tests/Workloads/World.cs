@@ -203,6 +203,7 @@ internal static class World
             (options.ReplayedAtOnce, options.CaughtUpAtOnce) = (3, 1); // Who was away takes several turns, or waits.
         if (replicas > 0)
             (faults.CrashesPerMinute, faults.ReplacementsPerMinute) = (1, 1);
+        faults.ShrinksWindows = simulation.Random.Fork("windows").Chance(0.6);
         worsen?.Invoke(faults);
         if (replicas == 0)
         {

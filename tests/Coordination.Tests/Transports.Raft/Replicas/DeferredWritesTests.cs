@@ -7,11 +7,11 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 
 public sealed class DeferredWritesTests
 {
-    private const long Full = DeferredWrites.DefaultBytes;
+    private const long Full = CommandWindow.DefaultBytes;
     private const int Small = EnsembleLimits.SmallWriteBytes;
     private const int Large = 1_000_000;
 
-    private readonly DeferredWrites _deferred = new(Full);
+    private readonly DeferredWrites _deferred = new(new CommandWindow(Full));
     private readonly EnsembleConnection _a;
     private readonly EnsembleConnection _b;
     private long _number;
@@ -76,8 +76,11 @@ public sealed class DeferredWritesTests
         Assert.Equal([1, 3, 5], TakeAll());
     }
 
-    private bool Defers(EnsembleConnection writer, int bytes, long uncommitted = Full) => _deferred.TryDefer(
-        new Proposed(++_number, new LoggedWrite(writer, xid: 1, endsSession: false), new byte[bytes]), uncommitted);
+    private bool Defers(EnsembleConnection writer, int bytes, long uncommitted = Full)
+    {
+        var write = new LoggedWrite(writer, xid: 1, endsSession: false) { Bytes = bytes };
+        return _deferred.TryDefer(new Proposed(++_number, write, new byte[bytes]), uncommitted);
+    }
 
     private List<long> TakeAll()
     {

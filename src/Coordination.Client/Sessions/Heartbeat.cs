@@ -46,6 +46,10 @@ internal sealed class Heartbeat
 
     public bool IsSilent(long now) => now >= SilentAt;
 
+    /// <summary>Whether the server still sends, so that the heartbeat only waits behind other answers.</summary>
+    public bool IsQueued(long now) =>
+        _times.Chain is null && now < Math.Max(HeardAt, _partAt) + (_times.HeartbeatEvery / 4);
+
     /// <summary>Whether to send a heartbeat now.</summary>
     public bool TryBeat(long now)
     {
@@ -56,12 +60,12 @@ internal sealed class Heartbeat
         return true;
     }
 
-    // A server that sends long answers is not silent. But the heartbeat waits behind them, so the client leaves in time
+    // A server that sends answers is not silent. But the heartbeat waits behind them, so the client leaves in time
     // to prove the session on a new connection. On Apache ZooKeeper a healthy proof is often that short already.
     private long EndOfPatience(long sent)
     {
         long usual = HeardAt + _times.SilenceLimit;
-        if (_partAt < sent - _times.HeartbeatEvery || _times.Chain is not null)
+        if ((_partAt < sent - _times.HeartbeatEvery && HeardAt <= sent) || _times.Chain is not null)
             return usual;
         return Math.Min(Math.Max(usual, _partAt + _times.SilenceLimit), _validUntil - (_times.ValidFor / 4));
     }

@@ -230,6 +230,9 @@ internal sealed partial class SessionDriver
             case SessionOutputKind.Suspend:
                 Suspend();
                 break;
+            case SessionOutputKind.Stay:
+                (_transports[output.Transport] as IRotatingTransport)?.Stay();
+                break;
             case SessionOutputKind.Lose:
                 Lose();
                 break;

@@ -35,7 +35,7 @@ internal sealed class SessionMachine
         _resume = settings.Resume;
         _terms = new DialTerms(settings);
         _order = new TransportOrder(settings.TransportCount);
-        _times = TimesFor(settings.TimeoutMs, remembersAnswers: true);
+        _times = settings.TimesFor(settings.TimeoutMs, remembersAnswers: true);
     }
 
     /// <summary>The time-out that the client asks for, milliseconds.</summary>
@@ -254,9 +254,6 @@ internal sealed class SessionMachine
             Put(SessionOutputKind.Commit);
     }
 
-    private SessionTimes TimesFor(int timeoutMs, bool remembersAnswers) =>
-        SessionTimes.For(timeoutMs, remembersAnswers, _settings.ServerTickMs, _settings.TimestampsPerSecond);
-
     private void Put(SessionOutputKind kind) => _outputs.Enqueue(new SessionOutput(kind));
 
     private void Dial(long now)
@@ -279,7 +276,10 @@ internal sealed class SessionMachine
         }
 
         Put(SessionOutputKind.Suspend);
-        _order.Leave(isSilent);
+        if (isSilent && _heartbeat.IsQueued(now))
+            _outputs.Enqueue(new SessionOutput(SessionOutputKind.Stay, _order.Current));
+        else
+            _order.Leave(isSilent);
         if (_isClosing)
             Stop();
         else
@@ -319,7 +319,7 @@ internal sealed class SessionMachine
     private void GoUp(long now, in ConnectResponse answer)
     {
         Granted = SessionGrant.Of(answer);
-        _times = TimesFor(answer.TimeoutMs, answer.RemembersAnswers);
+        _times = _settings.TimesFor(answer.TimeoutMs, answer.RemembersAnswers);
         _heartbeat.Begin(_times, now);
         _seekAt = long.MaxValue;
         bool isResumed = Session is not null;

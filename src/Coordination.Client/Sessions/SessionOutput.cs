@@ -2,8 +2,8 @@ namespace Coordination.Sessions;
 
 /// <summary>One thing for a client to do. The outputs are carried out in order.</summary>
 /// <param name="Kind">What to do.</param>
-/// <param name="Transport">With <see cref="SessionOutputKind.Dial"/> and <see cref="SessionOutputKind.Seek"/>: over
-/// which transport.</param>
+/// <param name="Transport">With <see cref="SessionOutputKind.Dial"/>, <see cref="SessionOutputKind.Stay"/> and
+/// <see cref="SessionOutputKind.Seek"/>: over which transport.</param>
 /// <param name="Ticket">With <see cref="SessionOutputKind.Dial"/>: which session; that of <see cref="SessionId.None"/>
 /// for a new one.</param>
 /// <param name="FromZero">

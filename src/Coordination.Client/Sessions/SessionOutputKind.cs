@@ -18,6 +18,9 @@ internal enum SessionOutputKind
     /// <summary>No server serves the session any more: leave the connection.</summary>
     Suspend,
 
+    /// <summary>Dial the same server next. It is alive, and no time is left for one that may not be.</summary>
+    Stay,
+
     /// <summary>The session in force is over.</summary>
     Lose,
 

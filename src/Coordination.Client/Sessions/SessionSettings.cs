@@ -32,6 +32,9 @@ internal sealed record SessionSettings
             Resume = options.Resume,
         };
 
+    public SessionTimes TimesFor(int timeoutMs, bool remembersAnswers) =>
+        SessionTimes.For(timeoutMs, remembersAnswers, ServerTickMs, TimestampsPerSecond);
+
     private static long ToTimestamps(TimeSpan time, TimeProvider clock) =>
         (long)((Int128)time.Ticks * clock.TimestampFrequency / TimeSpan.TicksPerSecond);
 }

@@ -67,6 +67,14 @@ internal sealed class TreeListing
         return listing;
     }
 
+    /// <summary>Stands in for the listing of a subtree that is too large to be read.</summary>
+    public static async ValueTask<TreeListing> CutShortAsync(ClientCore core, ZPath root)
+    {
+        var listing = new TreeListing(root, needsRoot: false) { IsCutShort = true };
+        await listing.ReadOneAsync(core).ConfigureAwait(false);
+        return listing;
+    }
+
     private async ValueTask ReadOneAsync(ClientCore core)
     {
         Answered<ExistsResponse> answered = await core.Caller.ReadAsync<ExistsRequest, ExistsResponse,

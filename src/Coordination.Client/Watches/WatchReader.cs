@@ -34,8 +34,25 @@ internal sealed class WatchReader : IThreadPoolWorkItem
         core, () => TryReadExistingAsync(core, stream), (hub, error) => hub.Fail(stream, error)));
 
     /// <summary>Begins to read what there is now, for a watch that has missed events.</summary>
-    public static void StartDifference(ClientCore core, SharedWatch watch) => core.Scheduler.Post(new WatchReader(
-        core, () => TryReadDifferenceAsync(core, watch), (hub, error) => hub.Fail(watch, error)));
+    public static void StartDifference(ClientCore core, SharedWatch watch)
+    {
+        bool isTooLong = false; // It stays set, because each listing that breaks connections causes another gap.
+        core.Scheduler.Post(new WatchReader(core, TryReadAsync, (hub, error) => hub.Fail(watch, error)));
+
+        async ValueTask<bool> TryReadAsync()
+        {
+            try
+            {
+                return await TryReadDifferenceAsync(core, watch, isTooLong).ConfigureAwait(false);
+            }
+            catch (CoordinationException error) when (watch.IsRecursive && !isTooLong
+                && error.Code is ErrorCode.MarshallingError or ErrorCode.ConnectionLoss)
+            {
+                isTooLong = true;
+                return false;
+            }
+        }
+    }
 
     void IThreadPoolWorkItem.Execute() => _ = RunAsync();
 
@@ -49,11 +66,13 @@ internal sealed class WatchReader : IThreadPoolWorkItem
         return isTold;
     }
 
-    private static async ValueTask<bool> TryReadDifferenceAsync(ClientCore core, SharedWatch watch)
+    private static async ValueTask<bool> TryReadDifferenceAsync(ClientCore core, SharedWatch watch, bool isTooLong)
     {
         await PassGapAsync(core, () => watch).ConfigureAwait(false);
-        TreeListing listing = await TreeListing
-            .ReadAsync(core, watch.Path, watch.IsRecursive, MostCompared, needsRoot: false).ConfigureAwait(false);
+        TreeListing listing = isTooLong
+            ? await TreeListing.CutShortAsync(core, watch.Path).ConfigureAwait(false)
+            : await TreeListing
+                .ReadAsync(core, watch.Path, watch.IsRecursive, MostCompared, needsRoot: false).ConfigureAwait(false);
         if (listing.Znodes.Count == 0)
             listing.MissingSince = await FindMissingSinceAsync(core, watch.Path).ConfigureAwait(false);
         bool isTold = false;

@@ -1,4 +1,5 @@
 using System.Net;
+using Coordination.Internal;
 
 namespace Coordination.Transports.Tcp.Client;
 
@@ -10,7 +11,8 @@ namespace Coordination.Transports.Tcp.Client;
 /// <param name="transport">The transport.</param>
 /// <param name="hosts">The hosts.</param>
 /// <param name="first">The index of the host to begin with.</param>
-internal sealed class ServerOrder(TcpTransport transport, HostAddress[] hosts, int first) : ITransport
+internal sealed class ServerOrder(TcpTransport transport, HostAddress[] hosts, int first)
+    : ITransport, IRotatingTransport
 {
     /// <summary>How many addresses are remembered. Those of a name may change again and again.</summary>
     public const int MostRemembered = 256;
@@ -18,6 +20,7 @@ internal sealed class ServerOrder(TcpTransport transport, HostAddress[] hosts, i
     private readonly Lock _gate = new();
     private readonly List<IPEndPoint> _tried = []; // The latest is the last.
     private int _next = first;
+    private IPEndPoint? _again;
 
     public ZPath Chroot => transport.Chroot;
 
@@ -31,6 +34,12 @@ internal sealed class ServerOrder(TcpTransport transport, HostAddress[] hosts, i
         return connection;
     }
 
+    public void Stay()
+    {
+        lock (_gate)
+            (_next, _again) = ((_next + hosts.Length - 1) % hosts.Length, _tried.LastOrDefault());
+    }
+
     /// <summary>Resolves a host anew, on the caller's thread. Each address that is taken counts as tried.</summary>
     public IEnumerable<(IPEndPoint Address, bool IsLast)> AddressesOf(
         HostAddress host, CancellationToken cancellationToken)
@@ -38,7 +47,11 @@ internal sealed class ServerOrder(TcpTransport transport, HostAddress[] hosts, i
         IPEndPoint[] addresses = transport.Resolve(host, cancellationToken);
         (transport.Options.Random ?? Random.Shared).Shuffle(addresses);
         lock (_gate)
-            addresses = [.. addresses.OrderBy(address => _tried.IndexOf(address))];
+        {
+            addresses = [.. addresses.OrderBy(address => (!address.Equals(_again), _tried.IndexOf(address)))];
+            _again = null;
+        }
+
         for (int index = 0; index < addresses.Length; index++)
         {
             NoteTried(addresses[index]);

@@ -17,8 +17,8 @@ internal sealed class ManualClock : FakeTimeProvider, IWorkScheduler
 
     public void RunPosted()
     {
-        while (_posted.TryDequeue(out IThreadPoolWorkItem? item))
-            item.Execute();
+        while (_posted.Count > 0)
+            RunOne();
     }
 
     /// <summary>Runs the next posted item; false if there is none.</summary>

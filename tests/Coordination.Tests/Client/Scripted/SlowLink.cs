@@ -14,14 +14,20 @@ internal sealed class SlowLink(ITransport inner, SimulatedTimeProvider time, dou
     /// <summary>How many connections were opened.</summary>
     public int Connections { get; private set; }
 
+    /// <summary>The time that answers and events need beside that of their bytes.</summary>
+    public TimeSpan Latency { get; init; }
+
+    /// <summary>Whether nothing arrives any more, as from a server that has lost its power.</summary>
+    public bool IsDead { get; set; }
+
     public ITransportConnection Open(IConnectionSink sink)
     {
         Connections++;
-        return new Connection(inner, sink, time, bytesPerSecond);
+        return new Connection(inner, sink, time, bytesPerSecond, this);
     }
 
     private sealed class Connection(
-        ITransport transport, IConnectionSink sink, SimulatedTimeProvider time, double bytesPerSecond)
+        ITransport transport, IConnectionSink sink, SimulatedTimeProvider time, double bytesPerSecond, SlowLink link)
         : RelayedConnection(transport, sink)
     {
         private readonly long _began = time.GetTimestamp();
@@ -30,6 +36,12 @@ internal sealed class SlowLink(ITransport inner, SimulatedTimeProvider time, dou
         public override void Send<T>(in RequestHeader header, in T request) => Inner.Send(header, request);
 
         public override bool TryProveAlive() => false;
+
+        public override void OnConnected(in ConnectResponse answer)
+        {
+            if (!link.IsDead)
+                Sink.OnConnected(answer);
+        }
 
         public override void OnAnswer(int xid, in Answer<Response> answer)
         {
@@ -46,7 +58,13 @@ internal sealed class SlowLink(ITransport inner, SimulatedTimeProvider time, dou
         {
             TimeSpan now = time.GetElapsedTime(_began);
             _busyUntil = (_busyUntil > now ? _busyUntil : now) + TimeSpan.FromSeconds(bytes / bytesPerSecond);
-            time.Post(new ActionWorkItem(tell), _busyUntil - now);
+            time.Post(new ActionWorkItem(() => Arrive(tell)), _busyUntil - now + link.Latency);
+        }
+
+        private void Arrive(Action tell)
+        {
+            if (!link.IsDead)
+                tell();
         }
     }
 }

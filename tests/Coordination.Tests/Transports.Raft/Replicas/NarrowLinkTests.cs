@@ -1,6 +1,7 @@
 using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Testing.Contracts;
+using Coordination.Tests.Client.Scripted;
 using Coordination.Transports;
 using Coordination.Transports.Raft.Replicas;
 
@@ -80,6 +81,32 @@ public sealed class NarrowLinkTests
         await bystander.SyncAsync("/");
         Assert.Equal(150, (await bystander.GetAsync("/")).Stat.Version);
         foreach (CoordinationClient client in clients.Append(bystander))
+            await client.DisposeAsync();
+        await world.StopAllAsync();
+    });
+
+    /// <summary>Each client gets an answer every 2.8 s, but its heartbeat waits behind its last write.</summary>
+    [Fact]
+    public Task Remote_writers_that_take_turns_keep_their_sessions() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        var remote = new SlowLink(world.TransportOf(world.Leader), simulation.TimeProvider, bytesPerSecond: 1e7);
+        var options =
+            new CoordinationClientOptions { TimeProvider = simulation.TimeProvider, Random = simulation.Random };
+        List<CoordinationClient> clients = [];
+        for (int i = 0; i < 28; i++)
+            clients.Add(await CoordinationClient.ConnectAsync(remote, options));
+        ICoordinationSession[] sessions = [.. clients.Select(static client => client.Session)];
+        world.Network.BytesPerSecond = BytesPerTick / world.Tick.TotalSeconds;
+        byte[] data = new byte[1_000_000];
+
+        Stat[] written = await Task.WhenAll(
+            clients.SelectMany(client => Enumerable.Range(0, 4).Select(_ => client.SetAsync("/", data).AsTask())));
+
+        Assert.Equal(Enumerable.Range(1, written.Length), written.Select(static stat => stat.Version).Order());
+        Assert.All(sessions, static session => Assert.True(session.IsValid));
+        foreach (CoordinationClient client in clients)
             await client.DisposeAsync();
         await world.StopAllAsync();
     });

@@ -43,6 +43,43 @@ public sealed class ServerOrderTests
         Assert.Equal(Enumerable.Range(0, forgotten), places);
     }
 
+    [Theory, MemberData(nameof(Seeds))]
+    public void A_client_that_stays_gets_the_same_address_once(int seed)
+    {
+        ServerOrder order = OrderOf(addresses: 3, seed);
+        IPEndPoint left = Try(order);
+
+        order.Stay();
+
+        IPEndPoint[] round = [Try(order), Try(order), Try(order)];
+        Assert.Equal(left, round[0]);
+        Assert.Distinct(round);
+    }
+
+    [Fact]
+    public async Task A_client_that_stays_gets_the_same_host_once()
+    {
+        var asked = Channel.CreateUnbounded<HostAddress>();
+        await using TcpWorld world = TcpWorld.Start();
+        HostAddress[] hosts = [new("a", 1), new("b", 1), new("c", 1)];
+        var order = new ServerOrder(world.Transport(options => options.Resolve = Resolve), hosts, first: 2);
+
+        Assert.Equal(hosts[2], await OpenAsync());
+        order.Stay();
+
+        Assert.Equal((hosts[2], hosts[0]), (await OpenAsync(), await OpenAsync()));
+
+        IPEndPoint[] Resolve(HostAddress host, CancellationToken _) =>
+            asked.Writer.TryWrite(host) ? [world.Server.EndPoint] : [];
+
+        async Task<HostAddress> OpenAsync()
+        {
+            using Coordination.Transports.ITransportConnection connection = order.Open(new RecordingSink());
+            connection.Connect(new(SessionId.None, default, 5_000, Zxid.None, AcceptsReadOnly: false));
+            return await asked.Reader.ReadAsync(Stop);
+        }
+    }
+
     [Fact]
     public void Only_the_last_address_is_marked() => Assert.Equal(
         [false, false, true], OrderOf(addresses: 3, seed: 1).AddressesOf(Host, Stop).Select(one => one.IsLast));

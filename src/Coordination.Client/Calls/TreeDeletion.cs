@@ -17,52 +17,107 @@ internal sealed class TreeDeletion(
     /// <summary>Characters of their paths: with these the request is short enough for every server.</summary>
     private const int MostCharacters = 100_000;
 
+    /// <summary>Requests that are sent together, so that a far client needs few round trips.</summary>
+    private const int MostUnanswered = 100;
+
+    /// <summary>The same for the first lists of children, which may be long.</summary>
+    private const int MostLists = 10;
+
+    /// <summary>Attempts at a znode that gets new children, after which the deletion fails.</summary>
+    private const int MostAttempts = 100;
+
     private readonly ReadOptions? _reading = options is null
         ? null : new ReadOptions { FailFast = options.FailFast, Deadline = options.Deadline };
 
     /// <summary>Deletes a znode with all below it; false where there is none.</summary>
     public async ValueTask<bool> RunAsync(ZPath path)
     {
-        bool isFirst = true;
-        while (true)
-        {
-            try
-            {
-                await client.DeleteAsync(path, version: -1, options, cancellationToken).ConfigureAwait(false);
-                return true;
-            }
-            catch (RequestRejectedException missing) when (missing.Code == ErrorCode.NoNode)
-            {
-                return !isFirst;
-            }
-            catch (RequestRejectedException full) when (full.Code == ErrorCode.NotEmpty)
-            {
-                // What is below it goes first.
-            }
+        ErrorCode code = await TryDeleteAsync(path).ConfigureAwait(false);
+        if (code == ErrorCode.NotEmpty)
+            await DeleteParentsAsync([path]).ConfigureAwait(false);
+        return code != ErrorCode.NoNode;
+    }
 
-            bool? isDone = isFirst ? false : await TryAtOnceAsync(path).ConfigureAwait(false);
-            if (isDone == true)
-                return true;
-            if (isDone == false)
-                await DeleteChildrenAsync(path).ConfigureAwait(false);
-            isFirst = false;
+    private async ValueTask DeleteParentsAsync(ZPath[] parents)
+    {
+        await DeleteChildrenAsync(parents).ConfigureAwait(false);
+        foreach (ZPath refilled in await DeleteLeavesAsync(parents).ConfigureAwait(false))
+            await DeleteRefilledAsync(refilled).ConfigureAwait(false);
+    }
+
+    private async ValueTask DeleteChildrenAsync(ZPath[] parents)
+    {
+        foreach (ZPath[] children in (await ListAsync(parents).ConfigureAwait(false)).Chunk(MostUnanswered))
+        {
+            foreach (ZPath[] full in (await DeleteLeavesAsync(children).ConfigureAwait(false)).Chunk(MostLists))
+                await DeleteParentsAsync(full).ConfigureAwait(false);
         }
     }
 
-    private async ValueTask DeleteChildrenAsync(ZPath path)
+    private async ValueTask DeleteRefilledAsync(ZPath path)
     {
-        ZChildren children;
+        for (int attempt = 0; attempt < MostAttempts; attempt++)
+        {
+            bool? isDone = await TryAtOnceAsync(path).ConfigureAwait(false);
+            if (isDone == false)
+                await DeleteChildrenAsync([path]).ConfigureAwait(false);
+            if (isDone == true || await TryDeleteAsync(path).ConfigureAwait(false) != ErrorCode.NotEmpty)
+                return;
+        }
+
+        throw RequestRejectedException.Because(ErrorCode.NotEmpty, path, "other clients keep creating znodes below it");
+    }
+
+    /// <summary>Deletes the znodes without children. Returns the others.</summary>
+    private async ValueTask<ZPath[]> DeleteLeavesAsync(ZPath[] paths)
+    {
+        ErrorCode[] codes = await AskTogetherAsync(paths, TryDeleteAsync).ConfigureAwait(false);
+        return [.. paths.Where((_, i) => codes[i] == ErrorCode.NotEmpty)];
+    }
+
+    // A client or a server without room for all requests may still take one at a time.
+    private static async ValueTask<T[]> AskTogetherAsync<T>(ZPath[] paths, Func<ZPath, Task<T>> ask)
+    {
+        Task<T>[] calls = [.. paths.Select(ask)];
+        await Task.WhenAll((Task[])calls).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var answers = new T[paths.Length];
+        for (int i = 0; i < paths.Length; i++)
+        {
+            bool hadNoRoom =
+                calls[i].Exception?.InnerException is RequestRejectedException { Code: ErrorCode.ThrottledOp };
+            answers[i] = await (hadNoRoom ? ask(paths[i]) : calls[i]).ConfigureAwait(false);
+        }
+
+        return answers;
+    }
+
+    private async Task<ErrorCode> TryDeleteAsync(ZPath path)
+    {
         try
         {
-            children = await client.GetChildrenAsync(path, _reading, cancellationToken).ConfigureAwait(false);
+            await client.DeleteAsync(path, version: -1, options, cancellationToken).ConfigureAwait(false);
+            return ErrorCode.Ok;
+        }
+        catch (RequestRejectedException refused) when (refused.Code is ErrorCode.NoNode or ErrorCode.NotEmpty)
+        {
+            return refused.Code;
+        }
+    }
+
+    private async ValueTask<IEnumerable<ZPath>> ListAsync(ZPath[] parents) =>
+        (await AskTogetherAsync(parents, ChildrenOfAsync).ConfigureAwait(false)).SelectMany(static some => some);
+
+    private async Task<IEnumerable<ZPath>> ChildrenOfAsync(ZPath path)
+    {
+        try
+        {
+            ZChildren children = await client.GetChildrenAsync(path, _reading, cancellationToken).ConfigureAwait(false);
+            return children.Names.Select(name => path / name);
         }
         catch (RequestRejectedException missing) when (missing.Code == ErrorCode.NoNode)
         {
-            return;
+            return [];
         }
-
-        foreach (string name in children.Names)
-            await RunAsync(path / name).ConfigureAwait(false);
     }
 
     /// <summary>Deletes all in one transaction.</summary>
@@ -91,15 +146,12 @@ internal sealed class TreeDeletion(
     private async ValueTask<List<ZPath>?> TryListAsync(ZPath path)
     {
         List<ZPath> znodes = [path];
-        int characters = path.Value.Length;
-        for (int next = 0; next < znodes.Count; next++)
+        for (int next = 0; next < znodes.Count;)
         {
-            ZPath parent = znodes[next];
-            ZChildren children =
-                await client.GetChildrenAsync(parent, _reading, cancellationToken).ConfigureAwait(false);
-            znodes.AddRange(children.Names.Select(name => parent / name));
-            characters += children.Names.Sum(name => parent.Value.Length + 1 + name.Length);
-            if (znodes.Count > MostAtOnce || characters > MostCharacters)
+            ZPath[] parents = [.. znodes.Skip(next).Take(MostUnanswered)];
+            next += parents.Length;
+            znodes.AddRange((await ListAsync(parents).ConfigureAwait(false)).Take(MostAtOnce));
+            if (znodes.Count > MostAtOnce || znodes.Sum(static znode => (long)znode.Value.Length) > MostCharacters)
                 return null;
         }
 

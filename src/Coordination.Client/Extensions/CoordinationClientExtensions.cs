@@ -44,6 +44,8 @@ public static class CoordinationClientExtensions
     /// create in the meantime are deleted too, and a failure leaves the rest.
     /// </summary>
     /// <exception cref="ArgumentException">The path is the root, which cannot be deleted.</exception>
+    /// <exception cref="RequestRejectedException"><see cref="ErrorCode.NotEmpty"/>: other clients have changed the
+    /// subtree during each of 100 attempts.</exception>
     public static ValueTask<bool> DeleteRecursiveAsync(
         this ICoordinationClient client, ZPath path, RequestOptions? options = null,
             CancellationToken cancellationToken = default)

@@ -56,6 +56,20 @@ public sealed class ExtensionsTests
     }
 
     [Fact]
+    public void A_subtree_is_deleted_by_a_client_with_little_room()
+    {
+        for (int i = 0; i < 30; i++)
+            _world.Finish(_client.EnsurePathAsync($"/a/{i}/b"));
+        CoordinationClient narrow = _world.ConnectOver(
+            new ObstructedTransport(_world.Ensemble.Transport),
+            static options => (options.MaxOutstandingRequests, options.MaxWaitingRequests) = (2, 2));
+
+        Assert.True(_world.Finish(narrow.DeleteRecursiveAsync("/a")));
+
+        Assert.Null(_world.Finish(_client.ExistsAsync("/a")));
+    }
+
+    [Fact]
     public void A_subtree_is_deleted_that_another_client_puts_back_as_often_as_it_is_gone()
     {
         _world.Finish(_client.EnsurePathAsync("/a/b"));

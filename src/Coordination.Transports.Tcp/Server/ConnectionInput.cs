@@ -1,7 +1,11 @@
+using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using Coordination.Ensemble;
+using Coordination.Protocol;
 using Coordination.Transports.Tcp.Server.Polling;
 using Coordination.Transports.Tcp.Streams;
+using Coordination.Transports.Tcp.Tls;
 using Coordination.Work;
 
 namespace Coordination.Transports.Tcp.Server;
@@ -15,13 +19,18 @@ internal sealed class ConnectionInput
     private readonly Socket _socket;
     private readonly SslStream? _secure; // Null without TLS.
     private readonly PolledSocket? _polled; // Null if the server has no threads of its own.
+    private readonly TlsServerOptions? _tls;
+    private int _isClosed;
 
-    /// <param name="socket">The socket. It does not block.</param>
-    /// <param name="secure">The stream of TLS; null without TLS.</param>
+    /// <param name="socket">The socket.</param>
+    /// <param name="tls">The options for TLS; null without TLS.</param>
     /// <param name="isPolled">Whether to receive on the server's own threads; not with TLS.</param>
-    public ConnectionInput(Socket socket, SslStream? secure, bool isPolled)
+    public ConnectionInput(Socket socket, TlsServerOptions? tls, bool isPolled)
     {
-        (_socket, _secure) = (socket, secure);
+        (_socket, _tls) = (socket, tls);
+        socket.NoDelay = true;
+        _secure = tls is null ? null : new SslStream(new NetworkStream(socket, ownsSocket: false));
+        socket.Blocking = false; // Only now: the stream needs a socket that blocks.
         if (isPolled)
             _polled = SocketPoller.Poll(socket);
     }
@@ -35,8 +44,15 @@ internal sealed class ConnectionInput
     /// <summary>Continues the loop of the connection after a pause.</summary>
     public IWorkScheduler Scheduler => _polled?.Scheduler ?? WorkScheduler.ThreadPool;
 
-    /// <summary>Tells when the socket has room again; null if the server has no threads of its own.</summary>
-    public IRoomSignal? Room => _polled;
+    /// <summary>Makes the buffer for the other direction.</summary>
+    public SendBuffer MakeSendBuffer(ISendOwner owner) =>
+        _secure is null ? new(owner, new Lock(), _socket, _polled) : new(owner, new Lock(), _secure);
+
+    /// <summary>Makes the handshake of TLS, if the port has TLS.</summary>
+    public Task AuthenticateAsync() => _secure is null || _tls is null
+        ? Task.CompletedTask : _secure.AuthenticateAsServerAsync(TlsHandshake.For(_tls));
+
+    public ConnectionOrigin OriginOf(IPEndPoint? peer, WireDialect dialect) => PeerOrigin.Of(peer, _secure, dialect);
 
     /// <summary>Receives what comes next. Without room it only waits until there is something.</summary>
     public ValueTask<int> ReceiveAsync(Memory<byte> room)
@@ -64,8 +80,16 @@ internal sealed class ConnectionInput
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
     }
 
-    /// <summary>The socket was closed: ends a receive.</summary>
-    public void OnClosed() => _polled?.Close();
+    /// <summary>Closes the socket, which ends a receive. False if it was closed before.</summary>
+    public bool TryClose()
+    {
+        if (Interlocked.Exchange(ref _isClosed, 1) != 0)
+            return false;
+        _secure?.Dispose();
+        _socket.Dispose();
+        _polled?.Close();
+        return true;
+    }
 
     /// <summary>Nothing more will be received.</summary>
     public void End() => _polled?.Forget();

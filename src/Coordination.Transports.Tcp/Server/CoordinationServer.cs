@@ -37,6 +37,7 @@ public sealed partial class CoordinationServer : IAsyncDisposable
         StartedAt = options.TimeProvider.GetTimestamp();
         _listener = Listening.Listen(options.EndPoint);
         EndPoint = (IPEndPoint)_listener.LocalEndPoint!; // Not null: it is bound.
+        Buffers = new BufferBudget(options.MaxTotalBufferedBytes);
         Lines = new PeerLines(options.TimeProvider);
         _sweeping = new RecurringWork("end late connections", options.TimeProvider, SweepInterval, Logger, Sweep);
         Ports.Add(this);
@@ -81,6 +82,8 @@ public sealed partial class CoordinationServer : IAsyncDisposable
     internal ILogger Logger { get; }
 
     internal PeerLines Lines { get; }
+
+    internal BufferBudget Buffers { get; }
 
     internal long StartedAt { get; }
 

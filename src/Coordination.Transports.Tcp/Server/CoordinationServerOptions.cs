@@ -54,6 +54,13 @@ public sealed class CoordinationServerOptions
     public int MaxBufferedBytes { get; set; } = 16 * 1024 * 1024;
 
     /// <summary>
+    /// The most bytes in the buffers of all connections together, from 1; 1 GiB by default. Unanswered requests count,
+    /// and answers that are being sent, except for 128 KiB of each connection. If the others have used up the limit, a
+    /// connection that needs more is closed. Its session stays.
+    /// </summary>
+    public long MaxTotalBufferedBytes { get; set; } = 1L << 30;
+
+    /// <summary>
     /// How long a client may take to ask for a session, or to disconnect when it was told to, from 100 ms to 10 min; 10
     /// s by default.
     /// </summary>

@@ -29,6 +29,7 @@ public sealed class CoordinationServerOptionsValidator : IValidateOptions<Coordi
             options.HighWaterBytes,
             int.MaxValue,
             "bytes");
+        Check(faults, nameof(options.MaxTotalBufferedBytes), options.MaxTotalBufferedBytes, 1, long.MaxValue, "bytes");
         Check(faults, nameof(options.HandshakeTimeout), options.HandshakeTimeout, LeastTimeout, MostTimeout);
         TimeSpan interval = options.SnapshotCommandInterval;
         Check(faults, nameof(options.SnapshotCommandInterval), interval, TimeSpan.Zero, LongestInterval);
@@ -50,7 +51,7 @@ public sealed class CoordinationServerOptionsValidator : IValidateOptions<Coordi
     }
 
     private static void Check(
-        ValidateOptionsResultBuilder faults, string option, int value, int least, int most, string unit)
+        ValidateOptionsResultBuilder faults, string option, long value, long least, long most, string unit)
     {
         if (value >= least && value <= most)
             return;

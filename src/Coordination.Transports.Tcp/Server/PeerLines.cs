@@ -5,6 +5,8 @@ namespace Coordination.Transports.Tcp.Server;
 /// <summary>The log lines of a server that clients can cause as often as they like.</summary>
 internal sealed class PeerLines(TimeProvider time)
 {
+    public RareLine BuffersFull { get; } = new(time, RareLine.Usual);
+
     public RareLine Failed { get; } = new(time, RareLine.Usual);
 
     public RareLine MalformedFrame { get; } = new(time, RareLine.Usual);

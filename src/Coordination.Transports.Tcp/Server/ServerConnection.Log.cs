@@ -27,6 +27,13 @@ internal sealed partial class ServerConnection
             ILogger logger, IPEndPoint? peer, SessionId session, int bytes, long omitted);
 
         [LoggerMessage(
+            EventIds.BuffersFull,
+            LogLevel.Warning,
+            "The server disconnects the client at {Peer}, as the large requests and answers of others take {Bytes} "
+            + "bytes (MaxTotalBufferedBytes). Earlier ones that were not logged: {Omitted}.")]
+        public static partial void BuffersFull(ILogger logger, IPEndPoint? peer, long bytes, long omitted);
+
+        [LoggerMessage(
             EventIds.MalformedFrame,
             LogLevel.Warning,
             "The server disconnects the client at {Peer}, which sent a frame of {Length} bytes: a frame has from 0 to "

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Coordination.Ensemble.Connections;
@@ -8,7 +7,6 @@ using Coordination.Protocol;
 using Coordination.Requests;
 using Coordination.Transports.Tcp.Server.FourLetterWords;
 using Coordination.Transports.Tcp.Streams;
-using Coordination.Transports.Tcp.Tls;
 
 namespace Coordination.Transports.Tcp.Server;
 
@@ -21,7 +19,6 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
 {
     private readonly CoordinationServer _server;
     private readonly Socket _socket;
-    private readonly SslStream? _secure; // Null without TLS.
     private readonly ConnectionInput _input;
     private readonly ReceiveBuffer _received = new();
     private readonly SendBuffer _sends;
@@ -36,20 +33,16 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
     private bool _hasLeft; // Its client has closed the session, and need not be waited for.
     private volatile bool _isOver;
     private ClientDelay _delay;
-    private int _isAborted;
 
     public ServerConnection(CoordinationServer server, Socket socket)
     {
         (_server, _socket) = (server, socket);
-        _socket.NoDelay = true;
-        _secure = Options.Tls is null ? null : new SslStream(new NetworkStream(socket, ownsSocket: false));
-        _socket.Blocking = false; // Only now: the stream needs a socket that blocks.
         _sasl = Options.SaslUsers.Count == 0 ? null : new SaslExchange(Options.SaslUsers);
         _delay = new ClientDelay(Now());
         Peer = (IPEndPoint?)socket.RemoteEndPoint;
         Since = Options.TimeProvider.GetUtcNow();
-        _input = new ConnectionInput(socket, _secure, server.IsPolled); // Must be ended: nothing fails later.
-        _sends = _secure is null ? new(this, new Lock(), socket, _input.Room) : new(this, new Lock(), _secure);
+        _input = new ConnectionInput(socket, Options.Tls, server.IsPolled); // Must be ended: nothing fails later.
+        _sends = _input.MakeSendBuffer(this);
         _requests = new ServerConnectionRequests(_sends, server);
     }
 
@@ -98,14 +91,12 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
     /// <summary>Ends the connection at once. What waits to be sent is lost.</summary>
     public void Abort()
     {
-        if (Interlocked.Exchange(ref _isAborted, 1) != 0)
+        if (!_input.TryClose())
             return;
-        _secure?.Dispose();
-        _socket.Dispose();
-        _input.OnClosed();
         lock (_sends.Gate)
         {
             _isClosing = true;
+            _requests.ReleaseBytes();
             _reading?.Open();
         }
     }
@@ -149,7 +140,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
             if (_isClosing)
                 return 1;
             int taken = _requests.Write(items);
-            OpenIfRoom();
+            OnBuffersChanged();
             CloseIfAnswered();
             return taken;
         }
@@ -200,7 +191,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         bool resumes;
         lock (_sends.Gate)
         {
-            OpenIfRoom();
+            OnBuffersChanged();
             resumes = _owesResume && !IsFull;
             _owesResume &= !resumes;
         }
@@ -232,8 +223,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         try
         {
-            if (_secure is not null && Options.Tls is { } tls)
-                await _secure.AuthenticateAsServerAsync(TlsHandshake.For(tls)).ConfigureAwait(false);
+            await _input.AuthenticateAsync().ConfigureAwait(false);
             while (!_isOver)
             {
                 if (_idle.WasIdle)
@@ -302,6 +292,8 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
             _server.Counters.CountBurst(ref Counters, Options.TimeProvider, now, frames, _requests.Written - before);
             if (taken > 0)
                 (_reading ??= new AsyncGate(_input.Scheduler)).Shut();
+            _requests.UntakenBytes = _received.HeldBytes;
+            CountBytes();
             return taken == 0;
         }
     }
@@ -382,16 +374,26 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         }
 
         _requests.Suit(asked);
-        _ensemble = (EnsembleConnection)_server.Ensemble.Accept(this, PeerOrigin.Of(Peer, _secure, _requests.Dialect));
+        _ensemble = (EnsembleConnection)_server.Ensemble.Accept(this, _input.OriginOf(Peer, _requests.Dialect));
         _ensemble.Connect(asked.Request);
     }
 
     private bool HasRoom() => _isClosing || (_requests.HasRoom && !IsFull);
 
-    private void OpenIfRoom()
+    private void OnBuffersChanged()
     {
         if (_reading is { IsShut: true } && HasRoom())
             _reading.Open();
+        CountBytes();
+    }
+
+    private void CountBytes()
+    {
+        if (_isClosing || _requests.TryCountBytes())
+            return;
+        if (_server.Lines.BuffersFull.IsDue(out long omitted))
+            Log.BuffersFull(_server.Logger, Peer, Options.MaxTotalBufferedBytes, omitted);
+        Abort();
     }
 
     private long Now() => Options.TimeProvider.GetTimestamp();

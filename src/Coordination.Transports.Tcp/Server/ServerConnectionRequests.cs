@@ -19,6 +19,7 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
     private Queue<PendingAnswer>? _pending;
 
     private long _bytes; // Of the unanswered requests.
+    private long _share; // Of the server's BufferBudget.
     private int _framesAhead; // Received frames whose paths the ensemble was told.
     private Zxid _toldZxid; // Of the last answer; none before the first.
     private ConnectionCounters _counters = new();
@@ -42,6 +43,15 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
 
     /// <summary>The answers that the reading loop has written. The loop counts the new ones. May overflow.</summary>
     public WrittenAnswers Written { get; private set; }
+
+    /// <summary>The memory of the requests that are not taken yet.</summary>
+    public int UntakenBytes { get; set; }
+
+    /// <summary>Counts the memory of requests and answers; false if the server has no room for it.</summary>
+    public bool TryCountBytes() => server.Buffers.TryCount(ref _share, UntakenBytes + _bytes + sends.HeldBytes);
+
+    /// <summary>Stops counting it.</summary>
+    public void ReleaseBytes() => server.Buffers.TryCount(ref _share, 0);
 
     /// <summary>From now on answers have the form that the client has asked for.</summary>
     public void Suit(in ConnectFrame asked)

@@ -26,6 +26,9 @@ internal sealed class ReceiveBuffer : IDisposable
     /// <summary>The bytes that were not read yet.</summary>
     public ReadOnlySpan<byte> Waiting => _buffer.AsSpan(_start, _end - _start);
 
+    /// <summary>The memory that those bytes keep in use.</summary>
+    public int HeldBytes => _start == _end ? 0 : _buffer.Length;
+
     /// <summary>Room to receive into; never empty.</summary>
     public Memory<byte> MakeRoom()
     {

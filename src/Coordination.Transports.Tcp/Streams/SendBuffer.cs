@@ -63,6 +63,9 @@ internal sealed class SendBuffer
     /// <summary>Bytes that no send has taken yet; inside <see cref="Gate"/>.</summary>
     public int WaitingBytes => _filling?.Length ?? 0;
 
+    /// <summary>Those bytes, and those of the send under way; inside <see cref="Gate"/>.</summary>
+    public long HeldBytes => (long)WaitingBytes + (_leaving?.Length ?? 0);
+
     private ReadOnlyMemory<byte> Leaving => _leaving!.WrittenMemory; // Not null: something was written.
 
     /// <summary>

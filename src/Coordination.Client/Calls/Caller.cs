@@ -1,5 +1,6 @@
 using Coordination.Diagnostics;
 using Coordination.Requests;
+using Coordination.Transactions;
 using Coordination.Transports;
 using Coordination.Watches;
 
@@ -102,6 +103,14 @@ internal sealed class Caller(ClientCore core)
         Submit<SetDataRequest, SetDataResponse, Stat>(
             RequestMaker.OwnSet(request), path, Projections.Set, options, cancellationToken, arming: null,
             request.Data.Length).Task;
+
+    /// <summary>Begins the time of a commit that takes several requests.</summary>
+    public CommitTime BeginCommit(RequestOptions? options)
+    {
+        if (options is not null)
+            CheckDeadline(options);
+        return new CommitTime(core, options);
+    }
 
     private static void CheckDeadline(RequestOptions options)
     {

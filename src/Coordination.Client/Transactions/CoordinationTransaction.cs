@@ -9,10 +9,12 @@ internal sealed class CoordinationTransaction(
     Caller caller, Chroot? chroot, IReadOnlyList<Acl> defaultAcl)
     : ICoordinationTransaction, ILateChecks
 {
-    private readonly List<IRequest> _operations = [];
+    private const int MostAttempts = 10;
+
     private readonly List<ZPath> _paths = [];
+    private List<IRequest> _operations = [];
     private int _dataLength;
-    private List<(int Index, SessionId Session, Func<CancellationToken, ValueTask<LateVersion>> Find)>? _lateChecks;
+    private List<LateCheck>? _lateChecks;
     private bool _isCommitted;
 
     public int Count => _operations.Count;
@@ -23,7 +25,7 @@ internal sealed class CoordinationTransaction(
     void ILateChecks.Check(ZPath path, Func<CancellationToken, ValueTask<LateVersion>> find)
     {
         Check(path);
-        (_lateChecks ??= []).Add((_operations.Count - 1, caller.Session, find));
+        (_lateChecks ??= []).Add(new LateCheck(_operations.Count - 1, caller.Session, find));
     }
 
     public ICoordinationTransaction Create(
@@ -53,20 +55,46 @@ internal sealed class CoordinationTransaction(
             ? SendAsync(options, cancellationToken) : FindAndSendAsync(_lateChecks, options, cancellationToken);
     }
 
+    // The holder of a lease may write its znode between the lookup and the check, and has not lost the lease by that.
     private async ValueTask<IReadOnlyList<OperationResult>> FindAndSendAsync(
-        List<(int Index, SessionId Session, Func<CancellationToken, ValueTask<LateVersion>> Find)> lateChecks,
-        RequestOptions? options, CancellationToken cancellationToken)
+        List<LateCheck> lateChecks, RequestOptions? options, CancellationToken cancellationToken)
+    {
+        CommitTime time = caller.BeginCommit(options);
+        SessionId? within = await FindAsync(lateChecks, time, cancellationToken).ConfigureAwait(false);
+        for (int attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return await SendAsync(time.Left(), cancellationToken, within).ConfigureAwait(false);
+            }
+            catch (TransactionRejectedException refused) when (refused.Code == ErrorCode.BadVersion
+                && attempt < MostAttempts && lateChecks.Exists(check => check.Index == refused.FailedIndex)
+                && VersionAt(refused.FailedIndex) is >= 0 and var stale)
+            {
+                _operations = [.. _operations]; // An ensemble in this process may keep the list that it got.
+                within = await FindAsync(lateChecks, time, cancellationToken).ConfigureAwait(false);
+                if (VersionAt(refused.FailedIndex) <= stale)
+                    throw;
+            }
+        }
+    }
+
+    private int VersionAt(int index) => ((CheckVersionRequest)_operations[index]).Version;
+
+    /// <summary>Looks the versions up. Returns the only session in which they are valid; null for any.</summary>
+    private async ValueTask<SessionId?> FindAsync(
+        List<LateCheck> lateChecks, CommitTime time, CancellationToken cancellationToken)
     {
         SessionId? within = null;
         foreach ((int index, SessionId session, Func<CancellationToken, ValueTask<LateVersion>> find) in lateChecks)
         {
-            LateVersion found = await find(cancellationToken).ConfigureAwait(false);
+            LateVersion found = await time.LookUpAsync(find, cancellationToken).ConfigureAwait(false);
             _operations[index] = (CheckVersionRequest)_operations[index] with { Version = found.Version };
             if (found.Within == session)
                 within = session;
         }
 
-        return await SendAsync(options, cancellationToken, within).ConfigureAwait(false);
+        return within;
     }
 
     private ValueTask<IReadOnlyList<OperationResult>> SendAsync(
@@ -102,4 +130,7 @@ internal sealed class CoordinationTransaction(
     }
 
     private ZPath Sequential(ZPath path) => chroot is null ? path : chroot.Add(path);
+
+    private readonly record struct LateCheck(
+        int Index, SessionId Session, Func<CancellationToken, ValueTask<LateVersion>> Find);
 }

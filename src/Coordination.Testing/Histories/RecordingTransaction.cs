@@ -12,8 +12,10 @@ internal sealed class RecordingTransaction(
     : ICoordinationTransaction, ILateChecks
 {
     private readonly List<(ZPath Path, IRequest Request)> _requests = [];
-    private readonly List<(int Index, Func<CancellationToken, ValueTask<LateVersion>> Find)> _lateChecks = [];
-    private readonly List<LateVersion> _found = [];
+    private HistoryOperation[] _operations = []; // Of the last attempt.
+    private int? _lastLateCheck;
+    private bool _hasLaterVersion;
+    private bool _isRepeated;
 
     public int Count => inner.Count;
 
@@ -26,11 +28,18 @@ internal sealed class RecordingTransaction(
 
     void ILateChecks.Check(ZPath path, Func<CancellationToken, ValueTask<LateVersion>> find)
     {
-        int check = _lateChecks.Count;
-        _lateChecks.Add((_requests.Count, find));
+        int index = _requests.Count;
+        _lastLateCheck = index;
         _requests.Add((path, new CheckVersionRequest(path, Version: -1)));
-        // The client's own transaction, which is committed once the version was found and recorded.
-        ((ILateChecks)inner).Check(path, _ => new(_found[check]));
+        ((ILateChecks)inner).Check(path, async token =>
+        {
+            LateVersion found = await find(token).ConfigureAwait(false);
+            _hasLaterVersion |= found.Version > ((CheckVersionRequest)_requests[index].Request).Version;
+            _requests[index] = (path, new CheckVersionRequest(path, found.Version));
+            if (index == _lastLateCheck && (_operations.Length == 0 || _hasLaterVersion))
+                BeginAttempt();
+            return found;
+        });
     }
 
     public ICoordinationTransaction Create(
@@ -61,17 +70,9 @@ internal sealed class RecordingTransaction(
     public async ValueTask<IReadOnlyList<OperationResult>> CommitAsync(
         RequestOptions? options = null, CancellationToken cancellationToken = default)
     {
-        foreach ((int index, Func<CancellationToken, ValueTask<LateVersion>> find) in _lateChecks)
-        {
-            LateVersion found = await find(cancellationToken).ConfigureAwait(false);
-            _found.Add(found);
-            ZPath path = _requests[index].Path;
-            _requests[index] = (path, new CheckVersionRequest(path, found.Version));
-        }
-
-        HistoryOperation[] operations = [.. _requests.Select(asked => invoke(asked.Path, asked.Request))];
-        foreach (HistoryOperation operation in operations)
-            operation.Transaction = operations;
+        _operations = [];
+        if (_lastLateCheck is null)
+            BeginAttempt();
         IReadOnlyList<OperationResult> results;
         try
         {
@@ -79,28 +80,40 @@ internal sealed class RecordingTransaction(
         }
         catch (TransactionRejectedException rejected)
         {
-            Refuse(operations, rejected);
+            Refuse(rejected);
             throw;
         }
         catch (Exception error)
         {
-            foreach (HistoryOperation operation in operations)
+            foreach (HistoryOperation operation in _operations)
                 RecordedCall.End(operation, error);
             throw;
         }
 
-        for (int i = 0; i < operations.Length; i++)
-            operations[i].Answer(results[i].Body);
+        for (int i = 0; i < _operations.Length; i++)
+            _operations[i].Answer(results[i].Body);
         return results;
     }
 
-    // Only the operation that failed says something of the state, and only if no other touched that znode before it.
-    private static void Refuse(HistoryOperation[] operations, TransactionRejectedException rejected)
+    private void BeginAttempt()
     {
-        for (int i = 0; i < operations.Length; i++)
+        (_isRepeated, _hasLaterVersion) = (_operations.Length > 0, false);
+        foreach (HistoryOperation refused in _operations)
+            refused.NotDone();
+        _operations = [.. _requests.Select(asked => invoke(asked.Path, asked.Request))];
+        foreach (HistoryOperation operation in _operations)
+            operation.Transaction = _operations;
+    }
+
+    // Only the operation that failed says something of the state, and only if no other touched that znode before it.
+    // After a new lookup, the refusal may be that of the earlier attempt.
+    private void Refuse(TransactionRejectedException rejected)
+    {
+        for (int i = 0; i < _operations.Length; i++)
         {
-            HistoryOperation operation = operations[i];
-            if (i == rejected.FailedIndex && operations.Count(other => other.Key == operation.Key) == 1)
+            HistoryOperation operation = _operations[i];
+            if (i == rejected.FailedIndex && !_isRepeated
+                && _operations.Count(other => other.Key == operation.Key) == 1)
                 operation.Refuse(rejected.Code);
             else
                 operation.NotDone();

@@ -64,12 +64,17 @@ internal sealed class SliceKeeper(ICoordinationClient client, OwnSlices own)
 
     /// <summary>
     /// Returns the version that the znode has while the slice belongs to this process. For that it writes the znode. So
-    /// the next write, which would change the version, does not follow at once.
+    /// the next write, which would change the version, does not follow at once. Right after a write it only reads, or
+    /// overlapping transactions would change the version for each other.
     /// </summary>
     public async ValueTask<LateVersion> ProveAsync(OwnSlice slice, CancellationToken cancellationToken)
     {
-        bool isOwn = slice is { IsHeld: true, Entry: { } entry }
-            && await TryWriteAsync(slice, TimeOf(entry), cancellationToken).ConfigureAwait(false);
+        if (slice is not { IsHeld: true, Entry: { } entry })
+            return new LateVersion(NoVersion, Within: null);
+        TimeSpan keepFor = TimeOf(entry);
+        bool isOwn = slice.KeptFor > keepFor - (keepFor / (4 * Writes))
+            ? await IsOwnAsync(slice, keepFor, cancellationToken).ConfigureAwait(false)
+            : await TryWriteAsync(slice, keepFor, cancellationToken).ConfigureAwait(false);
         return new LateVersion(isOwn ? slice.Entry!.Version : NoVersion, Within: null); // Not null: it was granted.
     }
 

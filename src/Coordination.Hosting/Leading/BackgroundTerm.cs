@@ -1,5 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using Coordination.Work;
+using Coordination.Recipes.Election;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -21,7 +21,8 @@ internal static class BackgroundTerm
                 await execution.ConfigureAwait(false);
 
             // The service has returned. It starts again only in the next term.
-            await clock.DelayAsync(Timeout.InfiniteTimeSpan, ends).ConfigureAwait(false);
+            await services.GetRequiredService<Leadership>().Resignation
+                .WaitAsync(clock, Timeout.InfiniteTimeSpan, ends).ConfigureAwait(false);
         }
         finally
         {

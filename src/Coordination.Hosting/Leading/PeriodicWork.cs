@@ -1,6 +1,5 @@
 using Coordination.Recipes.Diagnostics;
 using Coordination.Recipes.Election;
-using Coordination.Work;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -24,12 +23,16 @@ internal sealed class PeriodicWork(
         TimeSpan left = period - (await last.AgeAsync(ends).ConfigureAwait(false) ?? period);
         while (true)
         {
-            if (left > TimeSpan.Zero)
-                await clock.DelayAsync(left, ends).ConfigureAwait(false);
+            if (left > TimeSpan.Zero && await term.Resignation.WaitAsync(clock, left, ends).ConfigureAwait(false))
+                return;
             // After a pause of the process, this point can be reached before the token is cancelled. Another host may
             // already be the leader.
             while (!term.IsHeld)
-                await clock.DelayAsync(Moment, ends).ConfigureAwait(false);
+            {
+                if (await term.Resignation.WaitAsync(clock, Moment, ends).ConfigureAwait(false))
+                    return;
+            }
+
             ends.ThrowIfCancellationRequested();
             long began = clock.GetTimestamp();
             await work(scope, ends).ConfigureAwait(false);

@@ -5,6 +5,9 @@ namespace Coordination.Recipes.VirtualIp.Ownership;
 /// <param name="Reason">The cause, in plain words.</param>
 internal sealed record ArbiterNews(VirtualIpState State, string Reason)
 {
+    /// <summary>The virtual IP was disposed, or another one of its group.</summary>
+    public static ArbiterNews Last { get; } = new(VirtualIpState.Stopped, "this process takes no part any more");
+
     /// <summary>The proof of the ownership; null unless the state is <see cref="VirtualIpState.Active"/>.</summary>
     public ILease? Proof { get; init; }
 

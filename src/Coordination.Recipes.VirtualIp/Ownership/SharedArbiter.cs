@@ -61,7 +61,7 @@ internal sealed class SharedArbiter(IArbiter arbiter)
     private async Task FinishAsync()
     {
         await arbiter.DisposeAsync().ConfigureAwait(false);
-        TellAll(new ArbiterNews(VirtualIpState.Stopped, "this process takes no part any more"));
+        TellAll(ArbiterNews.Last);
     }
 
     /// <summary>The arbiter as one of the virtual IPs sees it.</summary>

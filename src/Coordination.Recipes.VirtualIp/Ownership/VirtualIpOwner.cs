@@ -161,7 +161,7 @@ public sealed partial class VirtualIpOwner : IAsyncDisposable
     /// Waits until this process owns the address. A paused process does not own it before <see cref="Resume"/>.
     /// </summary>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
-    /// <exception cref="ObjectDisposedException">This object was disposed.</exception>
+    /// <exception cref="ObjectDisposedException">This object was disposed, or another one of its group.</exception>
     public async ValueTask<ILease> WaitForOwnershipAsync(CancellationToken cancellationToken = default)
     {
         VirtualIpStatus? seen = null;
@@ -203,8 +203,7 @@ public sealed partial class VirtualIpOwner : IAsyncDisposable
             return;
         await _tracker.DisposeAsync().ConfigureAwait(false);
         await _arbiter.DisposeAsync().ConfigureAwait(false);
-        Take(new ArbiterNews(VirtualIpState.Stopped, "this process takes no part any more"));
-        _status.End();
+        Take(ArbiterNews.Last);
         Telemetry.Remove(this);
         await _notifier.FinishAsync().ConfigureAwait(false);
     }
@@ -264,6 +263,13 @@ public sealed partial class VirtualIpOwner : IAsyncDisposable
 
     /// <summary>Notes and tells a change that the arbiter reports.</summary>
     internal void Take(ArbiterNews news)
+    {
+        Note(news);
+        if (news == ArbiterNews.Last)
+            _status.End();
+    }
+
+    private void Note(ArbiterNews news)
     {
         AddressLease? ended;
         VirtualIpStatus status;

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Coordination.Recipes.Snapshots;
-using Coordination.Work;
 
 namespace Coordination.Recipes.Election;
 
@@ -12,15 +11,15 @@ namespace Coordination.Recipes.Election;
 /// </remarks>
 public sealed class LeaderLatch : IAsyncDisposable
 {
-    private readonly IWorkScheduler _scheduler;
+    private readonly TimeProvider _clock;
     private readonly CancellationTokenSource _end = new();
     private readonly NewestValue<Told> _newest;
     private readonly Task _campaign;
-    private Term? _term;
+    private Leadership? _term;
 
     internal LeaderLatch(LeaderElection election, TimeProvider clock)
     {
-        _scheduler = WorkScheduler.For(clock);
+        _clock = clock;
         _newest = new NewestValue<Told>(clock);
         _newest.Set(new Told(default));
         _campaign = RunAsync(election);
@@ -30,8 +29,7 @@ public sealed class LeaderLatch : IAsyncDisposable
     public bool IsLeader => Leadership is not null;
 
     /// <summary>The present term; null while this process does not lead.</summary>
-    public Leadership? Leadership =>
-        Volatile.Read(ref _term)?.Leadership is { IsHeld: true } leadership ? leadership : null;
+    public Leadership? Leadership => Volatile.Read(ref _term) is { IsHeld: true } leadership ? leadership : null;
 
     /// <summary>
     /// Yields whether this process leads, then every change. A slow reader skips to the newest. The stream ends when
@@ -48,19 +46,8 @@ public sealed class LeaderLatch : IAsyncDisposable
     /// Hands the leadership over to the next candidate, as <see cref="Leadership.HandOverAsync"/> does, and stands
     /// again behind the others. False if this process does not lead, or if there is no other candidate.
     /// </summary>
-    public async ValueTask<bool> HandOverAsync(CancellationToken cancellationToken = default)
-    {
-        if (Volatile.Read(ref _term) is not { Leadership.IsHeld: true } term)
-            return false;
-        try
-        {
-            return await term.Leadership.HandOverAsync(cancellationToken).ConfigureAwait(false);
-        }
-        finally
-        {
-            term.Ended.TrySetResult(true);
-        }
-    }
+    public ValueTask<bool> HandOverAsync(CancellationToken cancellationToken = default) =>
+        Leadership?.HandOverAsync(cancellationToken) ?? new ValueTask<bool>(false);
 
     /// <summary>
     /// Ends the campaign and resigns. It waits for the server no longer than the session stands. Idempotent.
@@ -93,13 +80,11 @@ public sealed class LeaderLatch : IAsyncDisposable
 
     private async Task LeadAsync(Leadership leadership, CancellationToken ends)
     {
-        var term = new Term(leadership, new Completion<bool>(_scheduler));
-        Volatile.Write(ref _term, term);
+        Volatile.Write(ref _term, leadership);
         _newest.Set(new Told(new LeadershipChange(IsLeader: true, leadership.FencingToken)));
         try
         {
-            term.Ended.CancelWith(ends);
-            await term.Ended.Task.ConfigureAwait(false);
+            await leadership.Resignation.WaitAsync(_clock, Timeout.InfiniteTimeSpan, ends).ConfigureAwait(false);
         }
         finally
         {
@@ -107,10 +92,6 @@ public sealed class LeaderLatch : IAsyncDisposable
             _newest.Set(new Told(new LeadershipChange(IsLeader: false, leadership.FencingToken)));
         }
     }
-
-    /// <param name="Leadership">The term.</param>
-    /// <param name="Ended">Completed when the term was handed over.</param>
-    private sealed record Term(Leadership Leadership, Completion<bool> Ended);
 
     private sealed record Told(LeadershipChange Change);
 }

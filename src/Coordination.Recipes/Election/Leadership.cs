@@ -54,6 +54,8 @@ public sealed class Leadership : ILease, IGuardingLease
     /// <summary>Whether the leadership was lost, and neither resigned nor handed over.</summary>
     internal bool IsLost => !_grant.IsOver && !_candidacy.IsHeld;
 
+    internal Resignation Resignation { get; } = new();
+
     /// <inheritdoc cref="Leases.LossSignal.AlsoTell" />
     internal CancellationTokenRegistration AlsoTell(CancellationTokenSource source)
     {
@@ -87,7 +89,7 @@ public sealed class Leadership : ILease, IGuardingLease
         finally
         {
             End();
-            ValueTask released = _candidacy.ReleaseAsync();
+            ValueTask released = ReleaseAsync();
             if (!cancellationToken.IsCancellationRequested)
                 await released.ConfigureAwait(false);
         }
@@ -99,10 +101,17 @@ public sealed class Leadership : ILease, IGuardingLease
     /// Resigns. From the call on this process does not lead any more. When the call ends, the next candidate can lead.
     /// It waits for the server no longer than the session stands. Idempotent.
     /// </summary>
-    public ValueTask DisposeAsync() => End() ? _candidacy.ReleaseAsync() : default;
+    public ValueTask DisposeAsync() => End() ? ReleaseAsync() : default;
 
     void IGuardingLease.AddGuards(ICoordinationTransaction transaction) =>
         transaction.Check(Path).Check(_grant.Election, _grant.Stat.Version);
+
+    private ValueTask ReleaseAsync()
+    {
+        ValueTask released = _candidacy.ReleaseAsync();
+        Resignation.Tell();
+        return released;
+    }
 
     private bool End()
     {

@@ -37,6 +37,8 @@ public sealed class ShardLease : ILease, IGuardingLease
     /// <summary>Whether the lease was disposed.</summary>
     internal bool IsGivenUp => Volatile.Read(ref _isOver) != 0;
 
+    internal Resignation Resignation { get; } = new();
+
     /// <inheritdoc cref="LossSignal.AlsoTell" />
     internal CancellationTokenRegistration AlsoTell(CancellationTokenSource source)
     {
@@ -49,10 +51,15 @@ public sealed class ShardLease : ILease, IGuardingLease
     /// <summary>
     /// Gives the shard up before the work on it has ended: from the call on this member does not own it any more. When
     /// the work returns this happens by itself. A member to whose share the shard belongs claims it then; this one may
-    /// do so after <see cref="PartitionOptions.RetryDelay"/>. Idempotent.
+    /// do so once the work has returned, after <see cref="PartitionOptions.RetryDelay"/>. Idempotent.
     /// </summary>
-    public ValueTask DisposeAsync() =>
-        Interlocked.Exchange(ref _isOver, 1) != 0 ? default : _grant.ReleaseAsync();
+    public ValueTask DisposeAsync()
+    {
+        if (Interlocked.Exchange(ref _isOver, 1) != 0)
+            return default;
+        Resignation.Tell();
+        return _grant.ReleaseAsync();
+    }
 
     void IGuardingLease.AddGuards(ICoordinationTransaction transaction) => _grant.AddGuards(transaction);
 }

@@ -85,9 +85,9 @@ internal sealed partial class ShardWork(
             return;
         }
 
-        // The work is done, and the shard stays until it is to move. A shard that the work itself has given up is
-        // claimed again, but not at once.
-        TimeSpan stay = lease.IsGivenUp ? options.RetryDelay : Timeout.InfiniteTimeSpan;
-        await _clock.DelayAsync(stay, ends).ConfigureAwait(false);
+        // The work is done, and the shard stays until it is to move. A shard that the application gives up is claimed
+        // again, but not at once.
+        await lease.Resignation.WaitAsync(_clock, Timeout.InfiniteTimeSpan, ends).ConfigureAwait(false);
+        await _clock.DelayAsync(options.RetryDelay, ends).ConfigureAwait(false);
     }
 }

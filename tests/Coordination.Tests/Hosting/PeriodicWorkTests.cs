@@ -113,8 +113,21 @@ public sealed class PeriodicWorkTests
         Assert.Contains(("b", 60), _runs);
     }
 
+    [Fact]
+    public async Task A_host_that_resigns_in_a_run_stands_again()
+    {
+        await Simulation.RunAsync(1, async simulation =>
+        {
+            simulation.InMemory();
+            simulation.Spawn("a", process => LeadAsync(simulation, process, took: Minute, default, resigns: true));
+            await simulation.TimeProvider.DelayAsync(130 * Minute);
+        });
+
+        Assert.Equal([("a", 0), ("a", 60), ("a", 120)], _runs);
+    }
+
     private async Task LeadAsync(
-        Simulation simulation, SimulatedProcess process, TimeSpan took, CancellationToken end)
+        Simulation simulation, SimulatedProcess process, TimeSpan took, CancellationToken end, bool resigns = false)
     {
         var work = new PeriodicWork(Period, clientKey: null, async (scope, ends) =>
         {
@@ -122,6 +135,8 @@ public sealed class PeriodicWorkTests
                 simulation.Fail($"{process} begins what another does.");
             _runs.Add((process.Name, (int)simulation.Elapsed.TotalMinutes));
             await process.TimeProvider.DelayAsync(took, ends);
+            if (resigns)
+                await scope.GetRequiredService<Leadership>().DisposeAsync();
         });
         try
         {

@@ -45,6 +45,23 @@ public sealed class LeaderLatchTests
         Assert.False(a.IsLeader);
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_latch_notices_that_its_term_was_given_up(bool handsOver)
+    {
+        (LeaderLatch a, LeaderLatch b) = (Start("a"), Start("b"));
+        Leadership term = Assert.IsType<Leadership>(a.Leadership);
+
+        if (handsOver)
+            _world.Finish(term.HandOverAsync());
+        else
+            _world.Finish(term.DisposeAsync());
+
+        Assert.False(_world.Finish(a.WatchAsync().FirstAsync()).IsLeader);
+        _world.Finish(b.DisposeAsync());
+        _world.Clock.PassMs(2_000);
+        Assert.True(Token(a) > term.FencingToken);
+    }
+
     private static long Token(LeaderLatch latch) => latch.Leadership!.FencingToken; // Not null: it leads.
 
     private LeaderLatch Start(string id)

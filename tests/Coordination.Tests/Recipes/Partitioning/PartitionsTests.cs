@@ -101,6 +101,26 @@ public sealed class PartitionsTests
     }
 
     [Fact]
+    public void A_shard_that_is_given_up_after_its_work_has_returned_is_owned_again()
+    {
+        var leases = new List<ShardLease>();
+        _ = _world.Connect().Partitions(Path, shardCount: 1).RunAsync((lease, _) =>
+        {
+            leases.Add(lease);
+            return Task.CompletedTask;
+        });
+        Pass();
+
+        _world.Finish(leases[0].DisposeAsync());
+        Pass();
+        Assert.Single(leases);
+        _world.Clock.PassMs(1_100);
+        Pass();
+
+        Assert.Equal([false, true], leases.Select(static lease => lease.IsHeld));
+    }
+
+    [Fact]
     public void What_a_callback_of_the_work_throws_ends_no_member()
     {
         using var end = new CancellationTokenSource();

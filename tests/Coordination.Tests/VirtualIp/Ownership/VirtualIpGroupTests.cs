@@ -90,6 +90,18 @@ public sealed class VirtualIpGroupTests
     }
 
     [Fact]
+    public async Task A_wait_for_one_ends_when_the_other_is_disposed()
+    {
+        (VirtualIpOwner inner, VirtualIpOwner outer) = Start();
+
+        Task ended = inner.DisposeAsync().AsTask();
+        Pass(seconds: 1);
+        await ended;
+
+        Assert.IsType<ObjectDisposedException>(outer.WaitForOwnershipAsync().AsTask().Exception?.InnerException);
+    }
+
+    [Fact]
     public void Each_has_addresses_of_its_own()
     {
         (_, VirtualIpOwner outer) = Start();

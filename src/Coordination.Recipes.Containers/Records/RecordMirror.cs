@@ -206,7 +206,7 @@ internal sealed partial class RecordMirror(
     /// <exception cref="InvalidOperationException">Another process has taken the host.</exception>
     /// <exception cref="RequestRejectedException">The ensemble refuses the znode of the host.</exception>
     private static ValueTask ConfirmAsync(PresentZnode host, CancellationToken over) =>
-        host.SetAsync(host.Wanted.Data, over); // It has this data already, so nothing is written.
+        host.SetAsync(host.Wanted.Data, subject: null, over); // It has this data already, so nothing is written.
 
     private void PushAll(Action<MirroredRecord> change)
     {

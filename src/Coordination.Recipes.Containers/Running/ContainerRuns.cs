@@ -219,7 +219,8 @@ public sealed class ContainerRuns
         {
             try
             {
-                if (await _client.TryGetAsync(path, cancellationToken).ConfigureAwait(false) is not { } present)
+                // An old answer may show the same request, although another client has changed it.
+                if (await _client.TryGetAsync(path, Newest, cancellationToken).ConfigureAwait(false) is not { } present)
                 {
                     return (await _client.CreateWithStatAsync(path, data, cancellationToken).ConfigureAwait(false))
                         .Stat.Czxid;

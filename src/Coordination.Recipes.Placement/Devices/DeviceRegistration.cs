@@ -57,7 +57,7 @@ public sealed class DeviceRegistration : IAsyncDisposable
 
     /// <summary>
     /// Changes the description of the device, such as its endpoint, or asks for it to be emptied. Overlapping calls are
-    /// carried out one after the other.
+    /// carried out one after the other. While another process has registered the device, the call waits.
     /// </summary>
     /// <param name="device">The new description, with the same id.</param>
     /// <param name="cancellationToken">Ends the attempts. The description may have been written then.</param>
@@ -65,6 +65,7 @@ public sealed class DeviceRegistration : IAsyncDisposable
     /// <exception cref="RequestRejectedException">The client has no right to write the record. The description stays as
     /// it was.</exception>
     /// <exception cref="OutcomeUnknownException">The description may have been written.</exception>
+    /// <exception cref="ObjectDisposedException">The registration was disposed, and another has the device.</exception>
     public async ValueTask UpdateAsync(DeviceDescription device, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(device);
@@ -81,8 +82,9 @@ public sealed class DeviceRegistration : IAsyncDisposable
         try
         {
             await RepeatedCall.WriteAsync(
-                _client, token => _client.SetAsync(_paths.DeviceOf(device.Id), record, -1, null, token),
-                PassingRefusal.Is, cancellationToken).ConfigureAwait(false);
+                _client, token => SetRecordAsync(record, token),
+                static refused => PassingRefusal.Is(refused) || refused.Code == ErrorCode.BadVersion, cancellationToken)
+                .ConfigureAwait(false);
         }
         catch (CoordinationException failure) when (
             failure is RequestRejectedException or { InnerException: RequestRejectedException })
@@ -107,6 +109,26 @@ public sealed class DeviceRegistration : IAsyncDisposable
         if (_up is not null)
             await _up.DisposeAsync().ConfigureAwait(false);
         _onDispose();
+    }
+
+    // Another process may have registered the device since. If one does so meanwhile, the record has another version.
+    private async ValueTask<Stat> SetRecordAsync(byte[] record, CancellationToken cancellationToken)
+    {
+        PresentZnode own = _up!; // Not null: the start has returned.
+        ZPath path = _paths.DeviceOf(Description.Id);
+        while (true)
+        {
+            ZNode seen = await _client.GetAsync(path, null, cancellationToken).ConfigureAwait(false);
+            Stat? up = await _client.ExistsAsync(own.Path, null, cancellationToken).ConfigureAwait(false);
+            if (up is null || up.Value.Czxid == own.Lease?.Created)
+            {
+                return await _client.SetAsync(path, record, seen.Stat.Version, null, cancellationToken)
+                    .ConfigureAwait(false);
+            }
+
+            // It ends when this one is up again.
+            await own.SetAsync(default, subject: null, cancellationToken).ConfigureAwait(false);
+        }
     }
 
     /// <summary>

@@ -15,7 +15,7 @@ namespace Coordination.Recipes.Caching;
 /// known. A point is where the stream tells that all events of a change have come. A reading belongs to the event with
 /// the same zxid or, if the server tells none, to the last event before the read was sent. If znodes change faster than
 /// they can be read one after the other, all pending ones are read again together, as the server answers those out of
-/// one state.
+/// one state. If that does not help either, the state is mixed for a while: see <see cref="MixedPoint"/>.
 /// </remarks>
 internal sealed class CacheFold(CacheRange range, bool keepsData)
 {
@@ -46,7 +46,17 @@ internal sealed class CacheFold(CacheRange range, bool keepsData)
     private Zxid _toldTo;
     private Zxid? _syncedTo;
 
-    /// <summary>The newest state that is completely known; null until there is one.</summary>
+    // The last event and the last change that a mixed state has taken early.
+    private long _earlyPosition;
+    private Zxid _earlyZxid;
+
+    /// <summary>The failed attempts between two searches for a mixed state.</summary>
+    public int MostUnmixed { get; init; } = MostStarved + 10;
+
+    /// <summary>Whether <see cref="Shown"/> has some changes after <see cref="Zxid"/> too.</summary>
+    public bool IsMixed { get; private set; }
+
+    /// <summary>The newest state that is completely known, or mixed; null until there is one.</summary>
     public ZnodeTable? Shown { get; private set; }
 
     /// <summary>The last change that <see cref="Shown"/> shows.</summary>
@@ -147,6 +157,14 @@ internal sealed class CacheFold(CacheRange range, bool keepsData)
         if (_base is null || _pointCount == 0)
             return false;
         int point = LastKnownPoint(_base);
+        bool mixes = point < 0 && _missedCount % (MostUnmixed + 1) == MostUnmixed;
+        if (mixes)
+        {
+            _takesOlder = false;
+            Rewind(_base);
+            point = MixedPoint.Find(_events, _changed.Values);
+        }
+
         if (point < 0)
         {
             _missedCount++;
@@ -154,14 +172,14 @@ internal sealed class CacheFold(CacheRange range, bool keepsData)
         }
 
         _missedCount = 0;
-        bool isFresh = _isFresh;
-        bool hasChanged = Advance(_base, point);
+        (bool isFresh, bool wasMixed) = (_isFresh, IsMixed);
+        bool hasChanged = Advance(_base, point, mixes);
         if (_base is null)
             return false; // The whole tree has to be read again.
         if (isFresh && Shown is { } shown)
-            _base = Reconciled(shown, _base);
+            _base = _base.SharingWith(shown);
         Shown = _base;
-        return hasChanged || isFresh;
+        return hasChanged || isFresh || wasMixed || IsMixed;
     }
 
     /// <summary>Forgets all but the shown state: another stream begins.</summary>
@@ -175,6 +193,7 @@ internal sealed class CacheFold(CacheRange range, bool keepsData)
         _dirty.Clear();
         _events.Clear();
         _pointCount = _missedCount = 0;
+        _earlyZxid = Zxid.None;
     }
 
     private void Begin(Zxid anchor)
@@ -249,7 +268,7 @@ internal sealed class CacheFold(CacheRange range, bool keepsData)
                 ChangedAt(path).WasListed = true;
         }
 
-        if (_changed.TryGetValue(path.Value, out ChangedZnode? changed))
+        if (result.Code != ErrorCode.NoNode && _changed.TryGetValue(path.Value, out ChangedZnode? changed))
             changed.Add(new ChangedZnode.Reading(batch.AskedAt, znode, isHidden));
     }
 
@@ -305,15 +324,21 @@ internal sealed class CacheFold(CacheRange range, bool keepsData)
         return unknownCount;
     }
 
-    private bool Advance(ZnodeTable before, int point)
+    private bool Advance(ZnodeTable before, int point, bool mixes)
     {
         Rewind(before);
         foreach (ChangedZnode.Event change in _events.Take(point))
             change.Znode?.Play(change, _takesOlder);
+        if (mixes)
+            PlayAhead(point);
+        IsMixed = _events[point].Position < _earlyPosition || _events[point].Zxid < _earlyZxid;
         var step = new FoldStep(range, before, _changed);
         if (step.HasUncovered)
         {
-            ListFrom(point);
+            if (IsMixed)
+                Restart(); // Some events behind the point are gone.
+            else
+                ListFrom(point);
             return false;
         }
 
@@ -323,6 +348,14 @@ internal sealed class CacheFold(CacheRange range, bool keepsData)
         _isFresh = false;
         ForgetBefore(point + 1);
         return step.Changes.Count > 0;
+    }
+
+    private void PlayAhead(int point)
+    {
+        _earlyPosition = Math.Max(_earlyPosition, MixedPoint.PlayAhead(_events, point));
+        _earlyZxid = _changed.Values.Max(static znode => znode.State?.Stat.Mzxid) is { } newest && newest > _earlyZxid
+            ? newest : _earlyZxid;
+        _wantsSync = true; // Its answer brings the next point, even if nothing is left to read.
     }
 
     /// <summary>Reads the whole tree again without a gap, as all events since a point are known.</summary>
@@ -349,17 +382,5 @@ internal sealed class CacheFold(CacheRange range, bool keepsData)
             else if (_changed.TryAdd(znode.Path.Value, znode))
                 znode.BeginAnew(change.Type, Zxid);
         }
-    }
-
-    /// <summary>
-    /// A new listing shares nothing with the shown table. This returns the same state, made of the shown table and the
-    /// differences.
-    /// </summary>
-    private static ZnodeTable Reconciled(ZnodeTable shown, ZnodeTable listed)
-    {
-        var differences = new List<KeyValuePair<ZPath, ZNode?>>();
-        foreach ((ZNode? old, ZNode? now) in listed.DifferencesFrom(shown))
-            differences.Add(KeyValuePair.Create((now ?? old)!.Value.Path, now)); // Not null: one of the two exists.
-        return shown.With(differences);
     }
 }

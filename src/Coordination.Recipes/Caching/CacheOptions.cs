@@ -29,6 +29,14 @@ public sealed class CacheOptions
     /// </summary>
     public long MaxDataBytes { get; set; } = 1L << 30;
 
+    /// <summary>
+    /// How long the cache waits for a state of one moment, if znodes keep changing or vanishing before they are read.
+    /// Then it shows mixed snapshots (<see cref="CacheSnapshot.IsMixed"/>), until it knows such a state again. From 0
+    /// s. Null, the default: the last snapshot stays for as long as that load lasts.
+    /// </summary>
+    /// <remarks>The time begins after about 40 round trips, and mixed snapshots may be as far apart.</remarks>
+    public TimeSpan? MixAfter { get; set; }
+
     /// <summary>Receives log lines when the cache cannot follow the ensemble. Null, the default: they go to the
     /// client's log.</summary>
     public ILoggerFactory? LoggerFactory { get; set; }
@@ -41,5 +49,7 @@ public sealed class CacheOptions
             throw new ArgumentException($"MaxZnodes is {MaxZnodes}; it must be from 1 to 100,000,000.");
         if (MaxDataBytes < 1)
             throw new ArgumentException($"MaxDataBytes is {MaxDataBytes}; it must be at least 1 byte.");
+        if (MixAfter < TimeSpan.Zero)
+            throw new ArgumentException($"MixAfter is {MixAfter}; it must be at least 0 s, or null.");
     }
 }

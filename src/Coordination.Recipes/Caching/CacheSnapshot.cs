@@ -19,7 +19,14 @@ public sealed class CacheSnapshot
     public ZPath Path { get; }
 
     /// <summary>The last change that the snapshot shows. It shows all changes before it, and none after it.</summary>
+    /// <remarks>See <see cref="IsMixed"/> for the exception.</remarks>
     public Zxid Zxid { get; }
+
+    /// <summary>
+    /// Whether the snapshot also shows some changes after <see cref="Zxid"/>. It may then have a part of a transaction,
+    /// or a znode without its parent. Always false unless <see cref="CacheOptions.MixAfter"/> is set.
+    /// </summary>
+    public bool IsMixed { get; internal init; }
 
     /// <summary>The number of znodes.</summary>
     public int Count => _table.Count;

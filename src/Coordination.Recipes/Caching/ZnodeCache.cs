@@ -21,6 +21,9 @@ namespace Coordination.Recipes.Caching;
 /// deleted. A znode that the client may not read is left out with all below it, and read again when it changes. If the
 /// client loses the right to read the root, or the tree grows beyond the options, the last snapshot stays,
 /// <see cref="Failure"/> tells the reason, and the cache tries again.</para>
+/// <para>If znodes keep changing or vanishing before they are read, no moment may be known completely. The last
+/// snapshot then stays, and after 10 s <see cref="Failure"/> says so. <see cref="CacheOptions.MixAfter"/> lets the
+/// cache go on instead.</para>
 /// <para>Apache ZooKeeper before 3.9 does not tell which change caused an event. There a snapshot may show a slightly
 /// older state of znodes that change without a pause.</para>
 /// </remarks>
@@ -34,6 +37,8 @@ public sealed partial class ZnodeCache : IAsyncDisposable
     // Events that may wait while a batch is read. If there are more, the whole tree is read again.
     private const int BufferedEvents = 1 << 16;
 
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+
     private readonly ICoordinationClient _client;
     private readonly CacheOptions _options;
     private readonly ILogger _logger;
@@ -43,6 +48,7 @@ public sealed partial class ZnodeCache : IAsyncDisposable
     private readonly CacheRange _range;
     private readonly CacheFold _fold;
     private Exception? _failure;
+    private long? _mixedSince;
     private Task _loop = Task.CompletedTask;
 
     private ZnodeCache(ICoordinationClient client, ZPath path, CacheOptions options)
@@ -204,8 +210,24 @@ public sealed partial class ZnodeCache : IAsyncDisposable
         if (Problem() is { } problem)
             return problem;
         if (hasAdvanced)
-            Show(new CacheSnapshot(Path, _fold.Zxid, _fold.Shown!)); // Not null: the fold has advanced.
+            OnAdvanced(_fold.Shown!); // Not null: the fold has advanced.
         return null;
+    }
+
+    private void OnAdvanced(ZnodeTable table)
+    {
+        _mixedSince = _fold.IsMixed ? _mixedSince ?? _client.TimeProvider.GetTimestamp() : null;
+        TimeSpan? mixedFor = _mixedSince is { } since ? _client.TimeProvider.GetElapsedTime(since) : null;
+        if (mixedFor is null || mixedFor >= _options.MixAfter)
+        {
+            Show(new CacheSnapshot(Path, _fold.Zxid, table) { IsMixed = _fold.IsMixed });
+        }
+        else if (mixedFor >= Patience && Failure is not TimeoutException)
+        {
+            Volatile.Write(ref _failure, new TimeoutException(
+                $"Znodes at '{Path}' change faster than they are read. Filter them out, or set MixAfter."));
+            Log.Outpaced(_logger, Path);
+        }
     }
 
     private Exception? Problem()

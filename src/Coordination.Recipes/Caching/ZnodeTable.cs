@@ -80,6 +80,15 @@ internal sealed class ZnodeTable
     public IEnumerable<(ZNode? Old, ZNode? New)> DifferencesFrom(ZnodeTable earlier) =>
         _znodes.DifferencesFrom(earlier._znodes).Select(static pair => (ToZnode(pair.Old), ToZnode(pair.New)));
 
+    /// <summary>Returns the same state, made of an earlier table and the differences. So they share memory.</summary>
+    public ZnodeTable SharingWith(ZnodeTable earlier)
+    {
+        var differences = new List<KeyValuePair<ZPath, ZNode?>>();
+        foreach ((ZNode? old, ZNode? now) in DifferencesFrom(earlier))
+            differences.Add(KeyValuePair.Create((now ?? old)!.Value.Path, now)); // Not null: one of the two exists.
+        return earlier.With(differences);
+    }
+
     /// <summary>Whether two states of a path are the same: each creation and each new data changes the mzxid.</summary>
     public static bool AreSame(in ZNode? one, in ZNode? other) =>
         one?.Stat.Mzxid == other?.Stat.Mzxid && one?.Stat.Czxid == other?.Stat.Czxid;

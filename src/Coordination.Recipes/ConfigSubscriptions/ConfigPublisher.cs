@@ -115,6 +115,13 @@ public sealed partial class ConfigPublisher
         int expected, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
     {
         (ZNode? current, _) = await _writer.Line.ReadAsync(cancellationToken).ConfigureAwait(false);
+        if (current?.Stat.Version != expected)
+        {
+            // The caller may have the version from a client of a server that is ahead of this one.
+            await _client.SyncAsync(Path, options: null, cancellationToken).ConfigureAwait(false);
+            (current, _) = await _writer.Line.ReadAsync(cancellationToken).ConfigureAwait(false);
+        }
+
         if (current is not { } replaced)
             throw CoordinationException.For(ErrorCode.NoNode, Path);
         if (replaced.Stat.Version != expected)

@@ -17,6 +17,11 @@ internal static class ConfigReader
     /// </summary>
     public const int MostKeys = 4_000;
 
+    // A growing subtree is reported only past both limits. An outage or a short import passes just one.
+    private const int LeastAttempts = 10;
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+
+    /// <exception cref="TimeoutException">A subtree keeps growing faster than it is read.</exception>
     public static ValueTask<Reading> ReadAsync(
         ICoordinationClient client, IReadOnlyList<ZPath> paths, bool isSubtree, CancellationToken cancellationToken) =>
         RepeatedCall.UntilAnsweredAsync(
@@ -53,79 +58,63 @@ internal static class ConfigReader
     private static async ValueTask<Reading> ReadTreesAsync(
         ICoordinationClient client, IReadOnlyList<ZPath> roots, CancellationToken cancellationToken)
     {
-        while (true)
+        long began = client.TimeProvider.GetTimestamp();
+        ZPath[] znodes = await ListAsync(client, roots, cancellationToken).ConfigureAwait(false);
+        for (int attempt = 1; ; attempt++)
         {
-            if (await TryReadTreesAsync(client, roots, cancellationToken).ConfigureAwait(false) is { } reading)
-                return reading;
-        }
-    }
-
-    // Null if the tree has changed between the listing and the reading: then both are done again.
-    private static async ValueTask<Reading?> TryReadTreesAsync(
-        ICoordinationClient client, IReadOnlyList<ZPath> roots, CancellationToken cancellationToken)
-    {
-        Dictionary<ZPath, string[]> tree = await ListAsync(client, roots, cancellationToken).ConfigureAwait(false);
-        ZPath[] znodes = [.. tree.Keys];
-        IReadOnlyList<OperationResult> results = await client.ReadManyAsync(
-            [
-                .. roots.Select(static path => (IRequest)new GetChildrenRequest(path)),
-                .. znodes.Select(static path => (IRequest)new GetChildrenRequest(path)),
-                .. znodes.Select(static path => (IRequest)new GetDataRequest(path)),
-            ],
-            null,
-            cancellationToken).ConfigureAwait(false);
-
-        var documents = new List<ConfigDocument>(znodes.Length);
-        for (int i = 0; i < znodes.Length; i++)
-        {
-            bool isListed = ChildrenOf(results[roots.Count + i]) is { } names && names.SequenceEqual(tree[znodes[i]]);
-            if (!isListed || DocumentAt(znodes[i], results[roots.Count + znodes.Length + i]) is not { } document)
-                return null;
-            documents.Add(document);
-        }
-
-        for (int i = 0; i < roots.Count; i++)
-        {
-            if ((ChildrenOf(results[i]) is null) == tree.ContainsKey(roots[i]))
-                return null;
-        }
-
-        documents.Sort(static (one, other) => string.CompareOrdinal(one.Path.Value, other.Path.Value));
-        ZPath? missing = roots.Where(root => !tree.ContainsKey(root)).Select(static root => (ZPath?)root)
-            .FirstOrDefault();
-        return new Reading(documents, missing);
-    }
-
-    private static async ValueTask<Dictionary<ZPath, string[]>> ListAsync(
-        ICoordinationClient client, IReadOnlyList<ZPath> roots, CancellationToken cancellationToken)
-    {
-        var tree = new Dictionary<ZPath, string[]>();
-        IReadOnlyList<ZPath> level = roots;
-        while (level.Count > 0)
-        {
-            if (tree.Count + level.Count > MostKeys)
-            {
-                throw new InvalidOperationException(
-                    $"Below '{roots[0]}' are more than {MostKeys} znodes, which is no configuration.");
-            }
-
             IReadOnlyList<OperationResult> results = await client.ReadManyAsync(
-                [.. level.Select(static path => (IRequest)new GetChildrenRequest(path))], null, cancellationToken)
-                .ConfigureAwait(false);
-            var next = new List<ZPath>();
-            for (int i = 0; i < level.Count; i++)
-            {
-                if (ChildrenOf(results[i]) is not { } names)
-                    continue;
-                tree[level[i]] = names;
-                next.AddRange(names.Select(name => level[i] / name));
-            }
+                [.. ListsOf(znodes), .. znodes.Select(static path => (IRequest)new GetDataRequest(path))],
+                null, cancellationToken).ConfigureAwait(false);
 
-            level = next;
+            // The answer is complete unless it names a znode that was created since the listing.
+            ZPath[] named = [.. roots.Union(ChildrenIn(znodes, results))];
+            if (!named.Except(znodes).Any())
+                return ToReading(roots, znodes.Zip(results.Skip(znodes.Length), DocumentAt).OfType<ConfigDocument>());
+            znodes = named;
+            CheckCount(roots, znodes.Length);
+            if (attempt >= LeastAttempts && client.TimeProvider.GetElapsedTime(began) > Patience)
+                throw new TimeoutException($"Keys of '{roots[0]}' are created faster than they are read.");
+        }
+    }
+
+    private static Reading ToReading(IReadOnlyList<ZPath> roots, IEnumerable<ConfigDocument> found)
+    {
+        ConfigDocument[] documents = [.. found.OrderBy(static one => one.Path.Value, StringComparer.Ordinal)];
+        IEnumerable<ZPath> missing = roots.Except(documents.Select(static one => one.Path));
+        return new Reading(documents, missing.Select(static root => (ZPath?)root).FirstOrDefault());
+    }
+
+    /// <summary>Lists the roots and all below them, level by level. Missing roots are included.</summary>
+    private static async ValueTask<ZPath[]> ListAsync(
+        ICoordinationClient client, IReadOnlyList<ZPath> roots, CancellationToken cancellationToken)
+    {
+        ZPath[] znodes = [];
+        for (ZPath[] level = [.. roots.Distinct()]; level.Length > 0;)
+        {
+            znodes = [.. znodes, .. level];
+            CheckCount(roots, znodes.Length);
+            IReadOnlyList<OperationResult> results =
+                await client.ReadManyAsync([.. ListsOf(level)], null, cancellationToken).ConfigureAwait(false);
+            level = [.. ChildrenIn(level, results).Except(znodes)];
         }
 
-        return tree;
+        return znodes;
     }
+
+    private static void CheckCount(IReadOnlyList<ZPath> roots, int count)
+    {
+        if (count > MostKeys)
+        {
+            throw new InvalidOperationException(
+                $"Below '{roots[0]}' are more than {MostKeys} znodes, which is no configuration.");
+        }
+    }
+
+    private static IEnumerable<IRequest> ListsOf(ZPath[] parents) =>
+        parents.Select(static path => (IRequest)new GetChildrenRequest(path));
+
+    private static IEnumerable<ZPath> ChildrenIn(ZPath[] parents, IReadOnlyList<OperationResult> results) =>
+        parents.SelectMany((parent, i) => NamesIn(parent, results[i]).Where(IsDocument).Select(name => parent / name));
 
     private static ConfigDocument? DocumentAt(ZPath path, OperationResult result) => result.Code switch
     {
@@ -134,16 +123,12 @@ internal static class ConfigReader
         _ => throw CoordinationException.For(result.Code, path),
     };
 
-    // The names are in order, so that two lists can be compared; null if there is no znode. The znodes that publishers
-    // keep beside documents are no part of the configuration.
-    private static string[]? ChildrenOf(OperationResult result) => result.Code switch
-    {
-        ErrorCode.Ok => result.Body is GetChildrenResponse body
-            ? [.. body.Children.Where(IsDocument).Order(StringComparer.Ordinal)] : null,
-        ErrorCode.NoNode => null,
-        _ => throw CoordinationException.For(result.Code),
-    };
+    private static IReadOnlyList<string> NamesIn(ZPath parent, OperationResult result) =>
+        result.Code is ErrorCode.Ok or ErrorCode.NoNode
+            ? (result.Body as GetChildrenResponse)?.Children ?? []
+            : throw CoordinationException.For(result.Code, parent);
 
+    // The znodes that publishers keep beside documents are no part of the configuration.
     private static bool IsDocument(string name) => name is not (ConfigPublisher.HistoryName or WriterLine.Name);
 
     /// <summary>The documents as they were at one moment.</summary>

@@ -326,8 +326,14 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
             _dirty.Writer.TryWrite(true);
             return;
         }
-        catch (Exception refused) when (refused is RequestRejectedException or InvalidOperationException
-            and not ObjectDisposedException)
+        catch (TimeoutException outpaced) when (_state.Current is null)
+        {
+            lock (_sync)
+                _state = _state with { Failure = outpaced };
+            return; // The start has a time limit of its own. The new keys cause the next reading.
+        }
+        catch (Exception refused) when (refused is RequestRejectedException or TimeoutException
+            or InvalidOperationException and not ObjectDisposedException)
         {
             _seen = null; // The next good reading ends the failure, even if it shows the same documents as before.
             if (_state.Failure is RequestRejectedException known

@@ -37,10 +37,7 @@ internal sealed class CounterWrite(
         CounterAttempt? attempt = null;
         try
         {
-            // Another replica may serve now, which may not have applied yet what came of the write.
-            if (_open is not null)
-                await client.SyncAsync(path, options: null, cancellationToken).ConfigureAwait(false);
-            (ZNode? znode, bool isAnybodyInLine) = await writer.Line.ReadAsync(cancellationToken).ConfigureAwait(false);
+            (ZNode? znode, bool isAnybodyInLine) = await ReadAsync(cancellationToken).ConfigureAwait(false);
             CounterRecord now = CounterRecord.Of(znode);
             bool? hasHappened = _open is null ? false : HasHappened(_open, now, znode?.Stat);
             if (hasHappened == true)
@@ -80,6 +77,21 @@ internal sealed class CounterWrite(
         }
 
         return (false, null);
+    }
+
+    // A server may be behind. A write finds that out by the version. But an unexpected value leads to no write, and
+    // another server may not have applied yet what came of an open attempt.
+    private async ValueTask<(ZNode? Znode, bool IsAnybodyInLine)> ReadAsync(CancellationToken cancellationToken)
+    {
+        if (_open is null)
+        {
+            (ZNode? Znode, bool) read = await writer.Line.ReadAsync(cancellationToken).ConfigureAwait(false);
+            if (change.Of(CounterRecord.Of(read.Znode).Value) is not null)
+                return read;
+        }
+
+        await client.SyncAsync(path, options: null, cancellationToken).ConfigureAwait(false);
+        return await writer.Line.ReadAsync(cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Whether an attempt without an answer has taken effect; null if it may yet.</summary>

@@ -27,6 +27,7 @@ internal static class EventIds
     public const int PartitionsRefused = 7403;
     public const int CacheNotFollowing = 7500;
     public const int CacheEnded = 7501;
+    public const int CacheOutpaced = 7502;
     public const int ItemPutAside = 7600;
     public const int ItemFailed = 7610;
     public const int ItemFailedLast = 7611;

@@ -31,9 +31,9 @@ internal sealed class PresenceWishes
 
     /// <summary>Adds a wish, and wakes the loop that waits for one.</summary>
     /// <exception cref="Exception">There are no more wishes: the reason that <see cref="End"/> was given.</exception>
-    public Wish Add(ReadOnlyMemory<byte> data)
+    public Wish Add(ReadOnlyMemory<byte> data, object? subject = null)
     {
-        var wish = new Wish(data.ToArray(), new Completion<bool>(_scheduler));
+        var wish = new Wish(data.ToArray(), new Completion<bool>(_scheduler), subject);
         lock (_sync)
         {
             if (_end is not null)

@@ -92,10 +92,10 @@ internal sealed partial class PresentZnode : IAsyncDisposable
     /// </exception>
     /// <exception cref="OutcomeUnknownException">The data breaks every connection. The znode keeps its old data.
     /// </exception>
-    public async ValueTask SetAsync(ReadOnlyMemory<byte> data, CancellationToken cancellationToken)
+    public async ValueTask SetAsync(ReadOnlyMemory<byte> data, object? subject, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        PresenceWishes.Wish wish = _wishes.Add(data);
+        PresenceWishes.Wish wish = _wishes.Add(data, subject);
         wish.Done.CancelWith(cancellationToken);
         await wish.Done.Task.ConfigureAwait(false);
     }

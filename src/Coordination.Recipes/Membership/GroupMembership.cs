@@ -31,7 +31,7 @@ public sealed class GroupMembership : IAsyncDisposable
     /// <summary>
     /// The lease on the membership in the present session; null while this process is no member. Its fencing token is
     /// the zxid at which the member joined. There is a new lease after the member has joined again. Disposing the lease
-    /// leaves the group.
+    /// leaves the group, even if that lease was lost.
     /// </summary>
     public ILease? Lease => _znode.Lease;
 
@@ -53,7 +53,7 @@ public sealed class GroupMembership : IAsyncDisposable
     /// <exception cref="OperationCanceledException">The token was cancelled. The payload is changed all the same,
     /// sooner or later.</exception>
     public ValueTask UpdateAsync(ReadOnlyMemory<byte> payload, CancellationToken cancellationToken = default) =>
-        _znode.SetAsync(payload, cancellationToken);
+        _znode.SetAsync(payload, subject: null, cancellationToken);
 
     /// <summary>
     /// Leaves the group. The call waits for the server no longer than the session stands. Idempotent.

@@ -34,7 +34,7 @@ public sealed class ServiceRegistration : IAsyncDisposable
 
     /// <summary>
     /// The lease on the registration in the present session; null while the instance is not registered. Disposing the
-    /// lease ends the registration.
+    /// lease ends the registration, even if that lease was lost.
     /// </summary>
     public ILease? Lease => _znode.Lease;
 

@@ -134,7 +134,12 @@ public sealed partial class ServiceResolver : IAsyncDisposable
     {
         bool isQuarantined;
         lock (_sync)
-            isQuarantined = _roster.Fail(candidate, Now);
+        {
+            TimeSpan now = Now;
+            bool wasFree = candidate.Failures.QuarantinedUntil(now) is null;
+            isQuarantined = _roster.Fail(candidate, now) && wasFree;
+        }
+
         if (isQuarantined)
             Log.Quarantined(_logger, candidate.Id, Name);
     }

@@ -16,20 +16,20 @@ namespace Coordination.Recipes.Pooling;
 public sealed class PoolHost : IAsyncDisposable
 {
     private readonly PresentZnode _znode;
-    private HostOffer _offer;
+    private readonly HostOffer _first;
 
     internal PoolHost(PresentZnode znode, HostOffer offer)
     {
         _znode = znode;
-        _offer = offer;
+        _first = offer;
     }
 
-    /// <summary>What the host offers, after the last update.</summary>
-    public HostOffer Offer => Volatile.Read(ref _offer);
+    /// <summary>What the host offers, after the last update that was not refused.</summary>
+    public HostOffer Offer => _znode.Wanted.Subject as HostOffer ?? _first;
 
     /// <summary>
     /// The lease on the host's place in the pool; null while the host is not there. Its fencing token is the zxid at
-    /// which the host came.
+    /// which the host came. Disposing the lease takes the host out of the pool, even if that lease was lost.
     /// </summary>
     public ILease? Lease => _znode.Lease;
 
@@ -52,8 +52,7 @@ public sealed class PoolHost : IAsyncDisposable
         offer.Validate();
         if (offer.Name != Offer.Name)
             throw new ArgumentException("The name of a host cannot change.", nameof(offer));
-        await _znode.SetAsync(offer.ToData(), cancellationToken).ConfigureAwait(false);
-        Volatile.Write(ref _offer, offer);
+        await _znode.SetAsync(offer.ToData(), offer, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Takes the host out of the pool. Its slices end. Idempotent.</summary>

@@ -10,6 +10,8 @@ namespace Coordination.Recipes.Pooling;
 /// </summary>
 public sealed class PoolView
 {
+    internal static readonly TimeSpan MixAfter = TimeSpan.FromSeconds(5);
+
     private readonly PoolPaths _paths;
     private readonly CacheSnapshot _snapshot;
 
@@ -20,7 +22,14 @@ public sealed class PoolView
     }
 
     /// <summary>The last change that the view shows. It shows all changes before it, and none after it.</summary>
+    /// <remarks>See <see cref="IsMixed"/> for the exception.</remarks>
     public Zxid Zxid => _snapshot.Zxid;
+
+    /// <summary>
+    /// Whether the view also shows some changes after <see cref="Zxid"/>, such as the end of a slice. This happens if
+    /// slices have kept ending or changing before they could be read, for 5 s and about 40 round trips.
+    /// </summary>
+    public bool IsMixed => _snapshot.IsMixed;
 
     /// <summary>The hosts in the order of their names.</summary>
     public IEnumerable<HostView> Hosts => Items<HostView>(_snapshot.ChildrenOf(_paths.Hosts), _paths.Offer);

@@ -173,7 +173,7 @@ public sealed class ResourcePool : IAsyncDisposable
     /// <summary>Returns the hosts, tenants and slices of the pool as they are at this moment.</summary>
     /// <remarks>The view may be old while the client is <see cref="ConnectionState.ConnectedReadOnly"/>.</remarks>
     public async ValueTask<PoolView> GetViewAsync(CancellationToken cancellationToken = default) =>
-        new(_paths, await ReadAsync(cancellationToken).ConfigureAwait(false));
+        new(_paths, await ReadAsync(PoolView.MixAfter, cancellationToken).ConfigureAwait(false));
 
     /// <summary>
     /// Yields the pool as it is, then a new view after every change. <see cref="PoolView.ChangesSince"/> returns the
@@ -183,7 +183,7 @@ public sealed class ResourcePool : IAsyncDisposable
     public async IAsyncEnumerable<PoolView> WatchAsync(
         [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
-        ZnodeCache cache = await CacheAsync(cancellationToken).ConfigureAwait(false);
+        ZnodeCache cache = await CacheAsync(PoolView.MixAfter, cancellationToken).ConfigureAwait(false);
         await using (cache.ConfigureAwait(false))
         {
             await foreach (CacheSnapshot snapshot in cache.WatchAsync(cancellationToken).ConfigureAwait(false))
@@ -198,13 +198,14 @@ public sealed class ResourcePool : IAsyncDisposable
     /// <remarks>
     /// Each slice is read after it was granted. If it has ended by then, no view shows it. One view can show several
     /// transactions: if something changes again before it is read, or if events were missed. Apache ZooKeeper before
-    /// 3.9 does not report single transactions. There the views are those of <see cref="WatchAsync"/>.
+    /// 3.9 does not report single transactions. There the views are those of <see cref="WatchAsync"/>. Otherwise no
+    /// view is mixed, so the first one may have to wait: see <see cref="PoolView.IsMixed"/>.
     /// </remarks>
     /// <exception cref="RequestRejectedException">The client has no right to read the pool.</exception>
     public async IAsyncEnumerable<PoolView> WatchTransactionsAsync(
         [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
-        var follower = new HistoryFollower(_client, _paths, ReadAsync);
+        var follower = new HistoryFollower(_client, _paths, token => ReadAsync(mixAfter: null, token));
         await foreach (CacheSnapshot state in follower.FollowAsync(cancellationToken).ConfigureAwait(false))
             yield return new PoolView(_paths, state);
 
@@ -251,16 +252,16 @@ public sealed class ResourcePool : IAsyncDisposable
     private IDisposable ReportWait(string what, Func<string?> findReason) => new WaitReport(
         _client, _paths.Root, ContenderId.Default, what, _logger, () => new ValueTask<string?>(findReason())).Begin();
 
-    private async ValueTask<CacheSnapshot> ReadAsync(CancellationToken cancellationToken)
+    private async ValueTask<CacheSnapshot> ReadAsync(TimeSpan? mixAfter, CancellationToken cancellationToken)
     {
-        ZnodeCache cache = await CacheAsync(cancellationToken).ConfigureAwait(false);
+        ZnodeCache cache = await CacheAsync(mixAfter, cancellationToken).ConfigureAwait(false);
         await using (cache.ConfigureAwait(false))
             return cache.Current;
     }
 
-    private ValueTask<ZnodeCache> CacheAsync(CancellationToken cancellationToken)
+    private ValueTask<ZnodeCache> CacheAsync(TimeSpan? mixAfter, CancellationToken cancellationToken)
     {
-        var options = new CacheOptions { Filter = path => !path.IsAtOrBelow(_paths.Allocator) };
+        var options = new CacheOptions { Filter = path => !path.IsAtOrBelow(_paths.Allocator), MixAfter = mixAfter };
         return _client.CacheAsync(_paths.Root, options, cancellationToken);
     }
 }

@@ -76,6 +76,9 @@ public sealed class DistributedQueue
         PutManyAsync([data], options, cancellationToken);
 
     /// <summary>Puts several items in their order, all of them or none; waits while there is no room for all.</summary>
+    /// <remarks>
+    /// A waiting call reserves room for one item. So smaller puts pass it for as long as they keep the queue too full.
+    /// </remarks>
     /// <param name="items">The data of the items: from 1 to <see cref="QueueOptions.Capacity"/> items. Together they
     /// must fit into one request, 1 MiB by default.</param>
     /// <param name="options">The options for each item; null for the defaults.</param>
@@ -126,7 +129,8 @@ public sealed class DistributedQueue
     /// <summary>Takes an item if one is there now, ahead of clients that wait; null if there is none.</summary>
     /// <remarks>
     /// Clients that call this again and again can leave nothing to a client with a slower connection that waits in
-    /// <see cref="TakeAsync(CancellationToken)"/>. If all of them wait, each gets its share.
+    /// <see cref="TakeAsync(CancellationToken)"/>. If that client calls this method, it returns only when the items
+    /// run out. If all of them wait, each gets its share.
     /// </remarks>
     /// <inheritdoc cref="TakeAsync(CancellationToken)" />
     public ValueTask<QueueItem?> TryTakeAsync(CancellationToken cancellationToken = default) =>

@@ -58,11 +58,13 @@ internal static class ContainerParent
         {
             CancellationToken lost = client.Session.OwnLost();
             Stat? found = null;
+            ZPath child = path / "coordination-unused";
+
+            // An ancestor may belong to the application. It only gets the child that the caller would have created.
             while (!path.IsRoot && (found = await client.ExistsAsync(path, null, lost).ConfigureAwait(false)) is null)
-                path = path.Parent; // Only ancestors were created.
+                (child, path) = (path, path.Parent);
             if (found is { Cversion: 0, DataLength: 0 })
             {
-                ZPath child = path / "coordination-unused";
                 await client.Transaction().Create(child).Delete(child)
                     .CommitAsync(cancellationToken: lost).ConfigureAwait(false);
             }

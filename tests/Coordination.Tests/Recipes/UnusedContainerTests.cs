@@ -11,7 +11,7 @@ public sealed class UnusedContainerTests
     {
         var world = new InMemoryClient();
         CoordinationClient client = world.ConnectOver(new ObstructedTransport(world.Ensemble.Transport));
-        world.Finish(client.CreateAsync("/orders", "Of the application"u8.ToArray()));
+        world.Finish(client.CreateAsync("/orders"));
         Task<bool> seesHelper = client.WatchAsync("/orders/coordination-unused")
             .AnyAsync(static change => change.Type == WatchEventType.NodeCreated).AsTask();
 

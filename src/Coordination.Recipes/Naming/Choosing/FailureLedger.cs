@@ -10,6 +10,7 @@ internal sealed class FailureLedger(ResolverOptions options)
 {
     private readonly Queue<TimeSpan> _failures = new();
     private TimeSpan _until = TimeSpan.MinValue;
+    private TimeSpan _length;
     private TimeSpan _next = options.Quarantine;
 
     /// <summary>The end of the quarantine; null if the instance is in none.</summary>
@@ -19,9 +20,16 @@ internal sealed class FailureLedger(ResolverOptions options)
         return _until == TimeSpan.MinValue || isOver ? null : _until;
     }
 
-    /// <summary>Adds a failure; true if it puts the instance into quarantine.</summary>
+    /// <summary>Adds a failure; true if it begins a quarantine, or renews one.</summary>
     public bool AddFailure(TimeSpan now)
     {
+        // All calls that were under way fail together. They are no reason for a longer quarantine.
+        if (now < _until)
+        {
+            _until = now + _length;
+            return true;
+        }
+
         if (_until != TimeSpan.MinValue && now - _until > options.MaxQuarantine)
             _next = options.Quarantine;
         _failures.Enqueue(now);
@@ -33,7 +41,7 @@ internal sealed class FailureLedger(ResolverOptions options)
         if (_failures.Count < options.MostFailures && !isOnProbation)
             return false;
         _failures.Clear();
-        _until = now + _next;
+        (_length, _until) = (_next, now + _next);
         _next = _next > options.MaxQuarantine / 2 ? options.MaxQuarantine : 2 * _next;
         return true;
     }

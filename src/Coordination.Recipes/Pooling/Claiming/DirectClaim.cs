@@ -30,6 +30,9 @@ internal sealed class DirectClaim(
     /// <summary>The change up to which everything must be known before the claim is decided. Default: none.</summary>
     public Zxid DecidedAfter { get; private init; }
 
+    /// <summary>The last change of the slice that its holder knows. The book may not have it yet.</summary>
+    public Zxid ChangedAt { get; init; }
+
     /// <summary>The answer, for the caller.</summary>
     public Completion<DirectAnswer> Answer { get; } = new(scheduler);
 
@@ -53,17 +56,18 @@ internal sealed class DirectClaim(
     public DirectClaim After(Zxid zxid) => new(path, record, isNew, insists, scheduler)
     {
         DecidedAfter = zxid,
+        ChangedAt = ChangedAt,
         Misses = Misses,
         _cost = _cost,
     };
 
-    /// <summary>What the claim asks; null if there is no such slice.</summary>
+    /// <summary>What the claim asks; null if there is no such slice, or if another process keeps it.</summary>
     /// <param name="found">The slice in the tree; null if there is none.</param>
     public Wish? ToWish(SliceEntry? found)
     {
         if (isNew)
             return new Wish(SliceEntry.New(path, record), IsDirect: true, Misses);
-        if (found is null)
+        if (found is null || found.Record.Keeper != record.Keeper)
             return null;
         SliceRecord asked = found.Record.Copy();
         asked.Ask = record.Ask;
@@ -74,5 +78,6 @@ internal sealed class DirectClaim(
     /// Whether the slice has what is asked already: the transaction was committed, though its answer was lost.
     /// </summary>
     /// <param name="found">The slice in the tree.</param>
-    public bool IsDone(SliceEntry found) => isNew || found.Held == record.Ask?.ToResources();
+    public bool IsDone(SliceEntry found) => isNew || (found.ChangedAt > ChangedAt
+        && found.Record.Keeper == record.Keeper && found.Held == record.Ask?.ToResources());
 }

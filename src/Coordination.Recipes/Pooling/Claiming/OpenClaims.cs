@@ -52,7 +52,7 @@ internal sealed class OpenClaims(ICoordinationClient client, Action<ZPath> relea
             else if (claim.ToWish(book.FindSlice(claim.Path)) is { } wish)
                 wishes.Add(wish);
             else
-                Miss(claim.Path, isOvertaken: true, isAllocator: false); // The slice has gone, or its event is late.
+                Miss(claim.Path, isOvertaken: true); // The slice has gone, or its event is late.
         }
 
         return wishes;
@@ -66,15 +66,14 @@ internal sealed class OpenClaims(ICoordinationClient client, Action<ZPath> relea
         Answer(_claims[path], refusal, slice: null, client.Session);
 
     /// <summary>
-    /// A claim was not decided. After some misses it is given up, to go through the allocator instead. The allocator
-    /// itself goes on: the others make way for it.
+    /// A claim was not decided. After some misses it is given up, to go through the allocator instead. That holds for
+    /// the allocator's own claims too, because the others make way only for claims in the tree.
     /// </summary>
     /// <param name="path">The znode of the slice.</param>
     /// <param name="isOvertaken">Whether another process was quicker.</param>
-    /// <param name="isAllocator">Whether this process is the allocator.</param>
-    public void Miss(ZPath path, bool isOvertaken, bool isAllocator)
+    public void Miss(ZPath path, bool isOvertaken)
     {
-        if (_claims[path].Miss(isOvertaken) && !isAllocator)
+        if (_claims[path].Miss(isOvertaken))
             Refuse(path, ClaimRefusal.Conflict);
     }
 

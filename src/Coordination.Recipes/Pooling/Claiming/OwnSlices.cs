@@ -272,7 +272,7 @@ internal sealed partial class OwnSlices(ICoordinationClient client, PoolPaths pa
             try
             {
                 bool isOver = false;
-                while (!isOver && await events.ReadAsync(change => Note(change, unread)).ConfigureAwait(false))
+                while (!isOver && await events.ReadAsync(change => Note(path, change, unread)).ConfigureAwait(false))
                 {
                     await ReadAsync(unread).ConfigureAwait(false);
                     retry.Reset();
@@ -289,13 +289,13 @@ internal sealed partial class OwnSlices(ICoordinationClient client, PoolPaths pa
         }
     }
 
-    private void Note(WatchEvent change, HashSet<ZPath> unread)
+    private void Note(ZPath followed, WatchEvent change, HashSet<ZPath> unread)
     {
         if (change.Type == WatchEventType.Armed || change.Coalesced)
         {
-            // Something may have happened to each of them.
+            // Something may have happened to each slice of this stream.
             lock (_sync)
-                unread.UnionWith(_slices.Where(static own => own.Value.Distrust()).Select(static own => own.Key));
+                unread.UnionWith(_slices.Keys.Where(path => path.IsAtOrBelow(followed) && _slices[path].Distrust()));
         }
         else if (Find(change.Path) is { } slice)
         {

@@ -301,7 +301,7 @@ internal sealed partial class PoolDesk : IThreadPoolWorkItem, IAsyncDisposable
         _reservation.Keep(round.Reserved);
         book.HasFreed |= round.IsCutShort;
         bool hasWritten = round.Written.Count > 0;
-        if (hasWritten && !await _writer.WriteAsync(book, follower, round, _leads).ConfigureAwait(false))
+        if (hasWritten && !await _writer.WriteAsync(book, follower, round).ConfigureAwait(false))
             return true; // What was refused may have room, now that the others got none.
         foreach (Allotment refused in round.Allotments.Where(static one => one.After is null))
             Refuse(refused);
@@ -336,7 +336,7 @@ internal sealed partial class PoolDesk : IThreadPoolWorkItem, IAsyncDisposable
     private void Refuse(Allotment refused)
     {
         if (refused.Refusal == ClaimRefusal.Conflict)
-            _claims.Miss(refused.Wish.Path, isOvertaken: false, _leads);
+            _claims.Miss(refused.Wish.Path, isOvertaken: false);
         else
             _claims.Refuse(refused.Wish.Path, refused.Refusal);
     }

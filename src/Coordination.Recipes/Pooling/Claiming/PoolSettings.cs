@@ -80,7 +80,7 @@ internal static class PoolSettings
         using var end = CancellationTokenSource.CreateLinkedTokenSource(over, stop);
         try
         {
-            await RepeatedCall.UntilAnsweredAsync(client, WatchAsync, PassingRefusal.IsOfLook, end.Token)
+            await RepeatedCall.UntilAnsweredAsync(client, WatchAsync, PassingRefusal.Is, end.Token)
                 .ConfigureAwait(false);
         }
         catch (Exception ended) when (ended is OperationCanceledException or ObjectDisposedException

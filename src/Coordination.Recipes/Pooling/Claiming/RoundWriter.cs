@@ -20,9 +20,7 @@ internal sealed class RoundWriter(
     /// <param name="book">The book, in which the answers are entered.</param>
     /// <param name="follower">Reads again what others have written.</param>
     /// <param name="round">The answers.</param>
-    /// <param name="isAllocator">Whether this process is the allocator.</param>
-    public async ValueTask<bool> WriteAsync(
-        PoolBook book, PoolFollower follower, AllotmentRound round, bool isAllocator)
+    public async ValueTask<bool> WriteAsync(PoolBook book, PoolFollower follower, AllotmentRound round)
     {
         var write = new PoolWrite(book, round.Written);
         ICoordinationTransaction transaction = client.Transaction();
@@ -50,7 +48,7 @@ internal sealed class RoundWriter(
             overtaken.Path is { } path && VersionedWriter.IsOvertaken(overtaken))
         {
             round.Undo();
-            await OnOvertakenAsync(follower, round, path, overtaken.Code, isAllocator).ConfigureAwait(false);
+            await OnOvertakenAsync(follower, round, path, overtaken.Code).ConfigureAwait(false);
             return false;
         }
         catch (RequestRejectedException refused) when (refused.Path is { } path)
@@ -73,8 +71,7 @@ internal sealed class RoundWriter(
         return false;
     }
 
-    private async ValueTask OnOvertakenAsync(
-        PoolFollower follower, AllotmentRound round, ZPath path, ErrorCode why, bool isAllocator)
+    private async ValueTask OnOvertakenAsync(PoolFollower follower, AllotmentRound round, ZPath path, ErrorCode why)
     {
         (PoolPart part, string name) = paths.Find(path);
         follower.Distrust(path);
@@ -90,7 +87,7 @@ internal sealed class RoundWriter(
         foreach (Allotment one in round.Written.Where(static one => one.Wish.IsDirect))
         {
             if (name == (isTenant ? one.Tenant?.Name : one.Place?.Host.Name))
-                claims.Miss(one.Wish.Path, isOvertaken: true, isAllocator);
+                claims.Miss(one.Wish.Path, isOvertaken: true);
         }
     }
 

@@ -29,7 +29,7 @@ internal sealed class SliceResizing(
             {
                 ClaimRefusal refusal = entry.Held.Covers(amounts)
                     ? await ShrinkAsync(slice, entry, amounts, cancellationToken).ConfigureAwait(false)
-                    : await GrowAsync(slice, entry, amounts, cancellationToken).ConfigureAwait(false);
+                    : await GrowAsync(slice, entry, amounts, attempt, cancellationToken).ConfigureAwait(false);
                 if (refusal != ClaimRefusal.Conflict || attempt == PoolClaims.MostAttempts)
                     return refusal;
             }
@@ -54,14 +54,17 @@ internal sealed class SliceResizing(
     }
 
     private async ValueTask<ClaimRefusal> GrowAsync(
-        OwnSlice slice, SliceEntry entry, PoolResources amounts, CancellationToken cancellationToken)
+        OwnSlice slice, SliceEntry entry, PoolResources amounts, int attempt, CancellationToken cancellationToken)
     {
         SliceRecord record = entry.Record.Copy();
         record.Ask = SliceQuestion.Of(amounts);
         record.Refused = null;
-        if (!route.IsDirect && !desk.IsAllocator)
+        if (!route.IsDirect && (!desk.IsAllocator || attempt > 1))
             return await ApplyAsync(slice, entry, record, cancellationToken).ConfigureAwait(false);
-        var claim = new DirectClaim(slice.Path, record, isNew: false, route.Insists, _scheduler);
+        var claim = new DirectClaim(slice.Path, record, isNew: false, route.Insists, _scheduler)
+        {
+            ChangedAt = entry.ChangedAt,
+        };
         DirectAnswer answer = await desk.AskAsync(claim, cancellationToken).ConfigureAwait(false);
         if (answer.Refusal == ClaimRefusal.Conflict)
             route.OnOvertaken();

@@ -142,6 +142,29 @@ public sealed class PlacementClusterTests
     });
 
     [Fact]
+    public Task An_update_leaves_the_record_of_a_successor() => RunAsync(async (cluster, process) =>
+    {
+        await using PlacementMember member = await cluster.JoinAsync();
+        DeviceRegistration first = await member.RegisterAsync(new DeviceDescription { Id = 3, Endpoint = "old:1" });
+        ICoordinationClient other = await process.ConnectAsync();
+        await other.Transaction().Delete("/p/up/3").Create("/p/up/3", default, CreateMode.Ephemeral).CommitAsync();
+        await process.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+
+        Task update = first.UpdateAsync(first.Description with { Endpoint = "new:1" }).AsTask();
+
+        await process.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+        Assert.Equal((false, "old:1"), (update.IsCompleted, member.Current.DescriptionOf(3)?.Endpoint));
+        await other.DisposeAsync();
+        await update;
+        await process.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+        Assert.Equal("new:1", member.Current.DescriptionOf(3)?.Endpoint);
+        await first.DisposeAsync();
+        await first.UpdateAsync(first.Description with { Draining = true });
+        await using DeviceRegistration next = await member.RegisterAsync(new DeviceDescription { Id = 3 });
+        await Assert.ThrowsAsync<ObjectDisposedException>(() => first.UpdateAsync(first.Description).AsTask());
+    });
+
+    [Fact]
     public Task A_new_device_is_admitted_where_it_stands() => RunAsync(async (cluster, process) =>
     {
         await using PlacementMember member = await cluster.JoinAsync();

@@ -7,11 +7,13 @@ namespace Coordination.Tests.Recipes.Caching;
 public sealed class CacheFoldTests
 {
     [Property(MaxTest = 1_000)]
-    public void What_is_shown_was_a_state_of_the_tree_and_comes_to_be_the_last(int seed, bool tellsZxids)
+    public void What_is_shown_was_a_state_of_the_tree_and_comes_to_be_the_last(
+        int seed, bool tellsZxids, bool mixesAtOnce)
     {
         var random = new SeededRandom((ulong)seed);
         var tree = new FoldedTree(random, tellsZxids);
-        var fold = new CacheFold(new CacheRange(FoldedTree.Root, CacheScope.Subtree, filter: null), keepsData: true);
+        var range = new CacheRange(FoldedTree.Root, CacheScope.Subtree, filter: null);
+        CacheFold fold = mixesAtOnce ? new(range, keepsData: true) { MostUnmixed = 0 } : new(range, keepsData: true);
         for (int i = random.Next(10); i > 0; i--)
             tree.Change();
         tree.Arm();
@@ -23,6 +25,7 @@ public sealed class CacheFoldTests
         for (int i = 0; i < 2_000 || !tree.IsQuiet; i++)
             Step(tree, fold, random.Next(1, 4), most);
 
+        Assert.False(fold.IsMixed);
         Assert.Equal(tree.Now, FoldedTree.Text(fold.Shown!.Znodes)); // Not null: there was time to read it.
     }
 
@@ -45,7 +48,7 @@ public sealed class CacheFoldTests
             tree.Answer();
             while (!tree.IsDelivered)
                 tree.Deliver(fold);
-            if (!fold.TryAdvance())
+            if (!fold.TryAdvance() || fold.IsMixed)
                 continue;
             advances++;
             string shown = FoldedTree.Text(fold.Shown!.Znodes); // Not null: it has advanced.
@@ -57,7 +60,7 @@ public sealed class CacheFoldTests
 
     private static void Step(FoldedTree tree, CacheFold fold, int what, int most)
     {
-        Zxid before = fold.Zxid;
+        (Zxid before, ZnodeTable earlier) = (fold.Zxid, fold.Shown ?? ZnodeTable.Empty);
         if (what == 0)
             tree.Change();
         else if (what == 1 && fold.Next(most) is { } batch)
@@ -71,6 +74,20 @@ public sealed class CacheFoldTests
         if (!fold.TryAdvance())
             return;
         Assert.True(fold.Zxid >= before);
-        Assert.Equal(tree.History[fold.Zxid.Value], FoldedTree.Text(fold.Shown!.Znodes)); // Not null: advanced.
+        ZnodeTable shown = fold.Shown!; // Not null: it has advanced.
+        Assert.DoesNotContain(shown.DifferencesFrom(earlier), static one => one.New?.Stat.Mzxid < one.Old?.Stat.Mzxid);
+        if (!fold.IsMixed)
+        {
+            Assert.Equal(tree.History[fold.Zxid.Value], FoldedTree.Text(shown.Znodes));
+            return;
+        }
+
+        // Each znode is shown as it was then or later.
+        string[][] since =
+            [.. tree.History.Where(state => state.Key >= fold.Zxid.Value).Select(state => state.Value.Split(", "))];
+        Assert.All(shown.Znodes, znode => Assert.Contains(since, state => state.Contains(FoldedTree.Text([znode]))));
+        IEnumerable<string> lasting = since.Select(state => state.Select(static znode => znode.Split('=')[0]))
+            .Aggregate(Enumerable.Intersect).Where(path => path != "" && tree.DeletedAt(path) <= fold.Zxid.Value);
+        Assert.All(lasting, path => Assert.NotNull(shown.Find(path)));
     }
 }

@@ -17,6 +17,7 @@ internal sealed class FoldedTree(SeededRandom random, bool tellsZxids)
 
     private static readonly string[] Names = ["a", "b", "c"];
 
+    private readonly Dictionary<string, long> _deletedAt = [];
     private readonly Queue<WatchEvent> _events = new();
     private readonly Queue<CacheBatch> _asked = new();
     private readonly Queue<CacheBatch.Answer> _answers = new();
@@ -36,6 +37,9 @@ internal sealed class FoldedTree(SeededRandom random, bool tellsZxids)
 
     public static string Text(IEnumerable<ZNode> znodes) =>
         string.Join(", ", znodes.Select(znode => $"{znode.Path}={znode.Stat.Mzxid.Value}"));
+
+    /// <summary>The last change that has deleted a znode at a path; 0 for none.</summary>
+    public long DeletedAt(string path) => _deletedAt.GetValueOrDefault(path);
 
     public void Arm() => _events.Enqueue(new WatchEvent(WatchEventType.Armed, Root, new Zxid(_zxid)));
 
@@ -100,6 +104,7 @@ internal sealed class FoldedTree(SeededRandom random, bool tellsZxids)
         else if (stat.NumChildren == 0 && random.Chance(0.4))
         {
             _tree = _tree.Remove(path.Value);
+            _deletedAt[path.Value] = _zxid;
             CountChild(path, -1);
             Tell(WatchEventType.NodeDeleted, path);
         }

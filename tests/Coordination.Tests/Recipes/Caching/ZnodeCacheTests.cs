@@ -310,6 +310,7 @@ public sealed class ZnodeCacheTests
     public void Options_out_of_their_range_are_named()
     {
         Assert.Contains("MaxZnodes is 0", Refuses(new CacheOptions { MaxZnodes = 0 }), StringComparison.Ordinal);
+        Assert.Contains("MixAfter is -", Refuses(new CacheOptions { MixAfter = new(-1) }), StringComparison.Ordinal);
         Assert.Contains("MaxDataBytes is 0", Refuses(new CacheOptions { MaxDataBytes = 0 }), StringComparison.Ordinal);
         Assert.Contains("Scope is 7", Refuses(new CacheOptions { Scope = (CacheScope)7 }), StringComparison.Ordinal);
     }

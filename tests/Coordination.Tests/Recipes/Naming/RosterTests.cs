@@ -204,6 +204,19 @@ public sealed class RosterTests
     }
 
     [Fact]
+    public void Failures_during_a_quarantine_renew_it_with_the_same_length()
+    {
+        var ledger = new FailureLedger(new ResolverOptions());
+
+        for (int call = 0; call < 7; call++)
+            ledger.AddFailure(0 * Second);
+        Assert.Equal(Second, ledger.QuarantinedUntil(0 * Second));
+        ledger.AddFailure(0.5 * Second);
+
+        Assert.Equal(1.5 * Second, ledger.QuarantinedUntil(Second));
+    }
+
+    [Fact]
     public void Failures_within_the_window_lead_to_quarantines_that_grow()
     {
         var ledger = new FailureLedger(new ResolverOptions());

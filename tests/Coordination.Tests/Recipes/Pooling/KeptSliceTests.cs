@@ -31,6 +31,44 @@ public sealed class KeptSliceTests : PoolFixture
     }
 
     [Fact]
+    public void A_holder_that_was_relieved_does_not_resize_the_slice()
+    {
+        Offer("h", 4);
+        var server = new ObstructedTransport(World.Ensemble.Transport);
+        Slice first = Assert.IsType<Slice>(TryClaim(World.ConnectOver(server).ResourcePool(Path), Kept(2)).Slice);
+        server.Holds = static request => request is MultiRequest;
+        Task resizing = first.ResizeAsync(BuiltPool.Cpu(4)).AsTask();
+        World.Clock.RunPosted();
+
+        Assert.NotNull(World.Finish(Pool.TakeOverAsync(first.Id)));
+        server.Release();
+        PassSeconds(10);
+
+        Assert.Equal(2, Report().Used.CpuMillis);
+        Assert.IsType<InvalidOperationException>(resizing.Exception?.InnerException);
+    }
+
+    [Fact]
+    public void Taking_a_slice_over_reads_no_other_slice()
+    {
+        Offer("h", 20);
+        Slice[] kept = [.. Enumerable.Range(0, 20).Select(_ => Assert.IsType<Slice>(TryClaim(Pool, Kept(1)).Slice))];
+        var server = new ObstructedTransport(World.Ensemble.Transport);
+        ResourcePool successor = World.ConnectOver(server).ResourcePool(Path);
+        int reads = 0;
+        server.Refuses = request =>
+        {
+            reads += request is MultiReadRequest several ? several.Operations.Count : 0;
+            return null;
+        };
+
+        foreach (Slice slice in kept)
+            Assert.NotNull(World.Finish(successor.TakeOverAsync(slice.Id)));
+
+        Assert.Equal(kept.Length, reads);
+    }
+
+    [Fact]
     public void A_holder_that_was_relieved_does_not_end_the_slice()
     {
         Offer("h", 4);

@@ -1,0 +1,64 @@
+using Coordination.Recipes.Containers.Running;
+using Coordination.Requests;
+using Coordination.Tests.Client;
+using Coordination.Tests.Client.Scripted;
+using Coordination.Tests.Recipes.Containers.Running;
+
+namespace Coordination.Tests.Recipes;
+
+/// <summary>The server of a client shows the write of another client only after a sync.</summary>
+public sealed class LaggingServerTests
+{
+    private readonly InMemoryClient _world = new();
+    private readonly CoordinationClient _other;
+
+    public LaggingServerTests() => _other = _world.Connect();
+
+    [Fact]
+    public void A_document_is_published_on_its_true_version()
+    {
+        _world.Finish(_other.CreateAsync("/document"));
+        CoordinationClient client = ConnectBehind(() => _other.SetAsync("/document", "a"u8.ToArray()).AsTask());
+
+        Stat published = _world.Finish(client.ConfigPublisher("/document").PublishAsync("b"u8.ToArray(), 1));
+
+        Assert.Equal(2, published.Version);
+    }
+
+    [Fact]
+    public void A_counter_is_exchanged_on_its_true_value()
+    {
+        CoordinationClient client = ConnectBehind(() => _other.Counter("/counter").AddAsync(1).AsTask());
+
+        Assert.True(_world.Finish(client.Counter("/counter").TryExchangeAsync(1, 2)));
+    }
+
+    [Fact]
+    public void A_container_is_requested_again_after_its_removal()
+    {
+        ContainerRuns runs = _other.ContainerRuns();
+        Zxid first = _world.Finish(runs.RequestAsync(RunnerWorld.Host, RunnerWorld.Request()));
+        CoordinationClient client = ConnectBehind(() => _other.DeleteRecursiveAsync(runs.Path).AsTask());
+
+        Zxid again = _world.Finish(client.ContainerRuns().RequestAsync(RunnerWorld.Host, RunnerWorld.Request()));
+
+        Assert.True(again > first);
+    }
+
+    private CoordinationClient ConnectBehind(Func<Task> write)
+    {
+        var server = new ObstructedTransport(_world.Ensemble.Transport);
+        CoordinationClient client = _world.ConnectOver(server);
+        server.Refuses = request =>
+        {
+            if (request is SyncRequest)
+            {
+                server.Refuses = null;
+                Assert.True(write().IsCompletedSuccessfully);
+            }
+
+            return null;
+        };
+        return client;
+    }
+}

@@ -1,0 +1,61 @@
+using Coordination.Recipes.Pooling;
+using Coordination.Tests.Client.Scripted;
+using Coordination.Work;
+
+namespace Coordination.Tests.Recipes.Pooling;
+
+/// <summary>A near process claims and releases slices all the time, faster than a far one can read them.</summary>
+public sealed class FarPoolTests
+{
+    private static readonly SliceRequest Request = BuiltPool.Request("a", 1);
+
+    [Fact]
+    public Task The_pool_is_viewed_and_a_host_is_drained() => RunAsync(static async (near, far, churnAsync) =>
+    {
+        Slice lasting = await near.ClaimAsync(Request);
+        Task<PoolView> viewing = far.GetViewAsync().AsTask();
+        Task draining = far.DrainAsync("idle").AsTask();
+
+        await churnAsync(800);
+
+        Assert.True(viewing.IsCompleted && draining.IsCompletedSuccessfully);
+        PoolView view = await viewing;
+        Assert.True(view.IsMixed);
+        Assert.Equal(lasting.Id, Assert.Single(view.Slices).Id);
+    });
+
+    [Fact]
+    public Task The_far_process_gets_slices_also_as_the_allocator() => RunAsync(static async (_, far, churnAsync) =>
+    {
+        for (int claim = 0; claim < 2; claim++)
+        {
+            Task claiming = far.ClaimAsync(Request).AsTask();
+
+            await churnAsync(500);
+
+            Assert.True(claiming.IsCompletedSuccessfully, $"Claim {claim} waits.");
+        }
+    });
+
+    // The test gets the near pool, the far one, and a function that replaces a slice for a number of steps.
+    private static Task RunAsync(Func<ResourcePool, ResourcePool, Func<int, Task>, Task> test) =>
+        FarClient.RunAsync(async (nearClient, farClient) =>
+    {
+        await using ResourcePool near = nearClient.ResourcePool("/pool");
+        await using ResourcePool far = farClient.ResourcePool("/pool");
+        await near.SetTenantAsync(new PoolTenant { Name = "a" });
+        await using PoolHost host = await near.OfferAsync(new HostOffer { Name = "h", Capacity = BuiltPool.Cpu(9) });
+        Slice brief = await near.ClaimAsync(Request);
+
+        await test(near, far, async steps =>
+        {
+            for (int i = 0; i < steps; i++)
+            {
+                Slice next = await near.ClaimAsync(Request);
+                await brief.DisposeAsync();
+                brief = next;
+                await nearClient.TimeProvider.DelayAsync(FarClient.Step);
+            }
+        });
+    });
+}

@@ -1,0 +1,60 @@
+using Coordination.Recipes.Pooling;
+using Coordination.Requests;
+using Coordination.Tests.Client.Scripted;
+
+namespace Coordination.Tests.Recipes.Pooling;
+
+/// <summary>The events of a process are late, or it does not get its answers.</summary>
+public sealed class ObstructedPoolTests : PoolFixture
+{
+    [Fact]
+    public void A_slice_grows_back_before_the_event_of_its_shrinking_has_come()
+    {
+        Offer("h", 4);
+        var server = new ObstructedTransport(World.Ensemble.Transport);
+        Slice slice = Assert.IsType<Slice>(
+            TryClaim(World.ConnectOver(server).ResourcePool(Path), BuiltPool.Request("a", 4)).Slice);
+        server.KeepsEvents = true;
+
+        Assert.Equal((ClaimRefusal.None, ClaimRefusal.None), (Resize(slice, 2), Resize(slice, 4)));
+
+        Assert.Equal((4, 4), (slice.Resources.CpuMillis, Report().Used.CpuMillis));
+    }
+
+    [Fact]
+    public void A_holder_is_asked_to_leave_although_its_read_was_given_up()
+    {
+        Offer("h", 4);
+        var server = new ObstructedTransport(World.Ensemble.Transport);
+        var link = new BreakableTransport(server, isReplayed: true);
+        CoordinationClient client = World.ConnectOver(link);
+        Slice slice = Assert.IsType<Slice>(TryClaim(client.ResourcePool(Path), BuiltPool.Request("a", 1)).Slice);
+        server.LosesAnswer = static request => request is ExistsRequest;
+        CancellationToken leave = slice.LeaveRequested;
+        for (int connection = 1; connection <= 3; connection++)
+        {
+            Pass();
+            server.LosesAnswer = connection < 3 ? server.LosesAnswer : null;
+            link.Break();
+        }
+
+        _ = Pool.DrainAsync("h").AsTask();
+        PassSeconds(2);
+
+        Assert.True(leave.IsCancellationRequested);
+    }
+
+    [Fact]
+    public void A_host_knows_its_offer_after_a_cancelled_update()
+    {
+        PoolHost host = Offer("h", 4);
+        using var cancel = new CancellationTokenSource();
+        Task update = host.UpdateAsync(new() { Name = "h", Capacity = BuiltPool.Cpu(8) }, cancel.Token).AsTask();
+
+        cancel.Cancel();
+        Pass();
+
+        Assert.True(update.IsCanceled && Claim(8).IsHeld);
+        Assert.Equal(8, host.Offer.Capacity.CpuMillis);
+    }
+}

@@ -47,6 +47,8 @@ internal sealed record ErrorOrigin(string File, ErrorCode[] Codes, OpCode[] Oper
         new(Client + "Calls/CallEnds.cs", [ErrorCode.SessionExpired], Calls(operation => operation.EndsWithSession)),
         new(Client + "Calls/CallEnds.cs", [ErrorCode.AuthFailed], Calls(_ => true)),
         new(Client + "Calls/CallEnds.cs", [ErrorCode.ConnectionLoss], Calls(operation => operation.IsWrite)),
+        new(Client + "Calls/TreeDeletion.cs", [ErrorCode.NotEmpty, ErrorCode.ThrottledOp], [OpCode.Delete]),
+        new(Client + "Transactions/CommitTime.cs", [ErrorCode.OperationTimeout], [OpCode.Multi]),
         new(Client + "Watches/TreeListing.cs", [ErrorCode.MarshallingError], [OpCode.MultiRead]),
         new(Client + "Watches/WatchArmer.cs", [ErrorCode.NoAuth], [], "It ends the streams of what may not be read."),
         new(Client + "CoordinationClient.cs", [ErrorCode.AuthFailed], [], "It ends the waiting for a connection."),

@@ -18,47 +18,43 @@ public sealed class LaggingServerTests
     public void A_document_is_published_on_its_true_version()
     {
         _world.Finish(_other.CreateAsync("/document"));
-        CoordinationClient client = ConnectBehind(() => _other.SetAsync("/document", "a"u8.ToArray()).AsTask());
 
-        Stat published = _world.Finish(client.ConfigPublisher("/document").PublishAsync("b"u8.ToArray(), 1));
+        Stat published = CallBehind(
+            () => _world.Finish(_other.SetAsync("/document", "a"u8.ToArray())),
+            static client => client.ConfigPublisher("/document").PublishAsync("b"u8.ToArray(), 1));
 
         Assert.Equal(2, published.Version);
     }
 
     [Fact]
-    public void A_counter_is_exchanged_on_its_true_value()
-    {
-        CoordinationClient client = ConnectBehind(() => _other.Counter("/counter").AddAsync(1).AsTask());
-
-        Assert.True(_world.Finish(client.Counter("/counter").TryExchangeAsync(1, 2)));
-    }
+    public void A_counter_is_exchanged_on_its_true_value() => Assert.True(CallBehind(
+        () => _world.Finish(_other.Counter("/counter").AddAsync(1)),
+        static client => client.Counter("/counter").TryExchangeAsync(1, 2)));
 
     [Fact]
     public void A_container_is_requested_again_after_its_removal()
     {
         ContainerRuns runs = _other.ContainerRuns();
         Zxid first = _world.Finish(runs.RequestAsync(RunnerWorld.Host, RunnerWorld.Request()));
-        CoordinationClient client = ConnectBehind(() => _other.DeleteRecursiveAsync(runs.Path).AsTask());
 
-        Zxid again = _world.Finish(client.ContainerRuns().RequestAsync(RunnerWorld.Host, RunnerWorld.Request()));
+        Zxid again = CallBehind(
+            () => _world.Finish(_other.DeleteRecursiveAsync(runs.Path)),
+            static client => client.ContainerRuns().RequestAsync(RunnerWorld.Host, RunnerWorld.Request()));
 
         Assert.True(again > first);
     }
 
-    private CoordinationClient ConnectBehind(Func<Task> write)
+    private T CallBehind<T>(Action write, Func<CoordinationClient, ValueTask<T>> call)
     {
         var server = new ObstructedTransport(_world.Ensemble.Transport);
         CoordinationClient client = _world.ConnectOver(server);
-        server.Refuses = request =>
-        {
-            if (request is SyncRequest)
-            {
-                server.Refuses = null;
-                Assert.True(write().IsCompletedSuccessfully);
-            }
-
-            return null;
-        };
-        return client;
+        bool hasSynced = false;
+        server.Holds = request => hasSynced |= request is SyncRequest;
+        ValueTask<T> calling = call(client);
+        _world.Clock.RunPosted();
+        Assert.True(hasSynced);
+        write();
+        server.Release();
+        return _world.Finish(calling);
     }
 }

@@ -1,6 +1,4 @@
 using System.Net;
-using Coordination.Protocol;
-using Coordination.Requests;
 using Microsoft.Extensions.Logging;
 
 namespace Coordination.Transports.Tcp.Server;
@@ -32,19 +30,5 @@ internal sealed partial class ServerConnection
             "The server disconnects the client at {Peer}, as the large requests and answers of others take {Bytes} "
             + "bytes (MaxTotalBufferedBytes). Earlier ones that were not logged: {Omitted}.")]
         public static partial void BuffersFull(ILogger logger, IPEndPoint? peer, long bytes, long omitted);
-
-        [LoggerMessage(
-            EventIds.MalformedFrame,
-            LogLevel.Warning,
-            "The server disconnects the client at {Peer}, which sent a frame of {Length} bytes: a frame has from 0 to "
-            + "{Most}. Earlier ones that were not logged: {Omitted}.")]
-        public static partial void MalformedFrame(ILogger logger, IPEndPoint? peer, int length, int most, long omitted);
-
-        [LoggerMessage(
-            EventIds.MalformedRequest,
-            LogLevel.Debug,
-            "The client at {Peer} sent a request ({Operation}) that cannot be read: {Fault}.")]
-        public static partial void MalformedRequest(
-            ILogger logger, IPEndPoint? peer, OpCode operation, DecodeFault fault);
     }
 }

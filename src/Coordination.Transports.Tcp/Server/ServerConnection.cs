@@ -3,9 +3,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using Coordination.Ensemble.Connections;
 using Coordination.Ensemble.Internal;
-using Coordination.Protocol;
 using Coordination.Requests;
-using Coordination.Transports.Tcp.Server.FourLetterWords;
 using Coordination.Transports.Tcp.Streams;
 
 namespace Coordination.Transports.Tcp.Server;
@@ -18,32 +16,29 @@ namespace Coordination.Transports.Tcp.Server;
 internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexed
 {
     private readonly CoordinationServer _server;
-    private readonly Socket _socket;
-    private readonly ConnectionInput _input;
+    private readonly ConnectionSocket _socket;
     private readonly ReceiveBuffer _received = new();
     private readonly SendBuffer _sends;
     private readonly ServerConnectionRequests _requests;
-    private readonly SaslExchange? _sasl;
-    private EnsembleConnection? _ensemble;
+    private readonly FrameIntake _intake;
     private AsyncGate? _reading; // Null until it is shut, which most connections never need.
     private IdleDetector _idle;
     private bool _isClosing;
     private bool _owesResume; // The ensemble has more items, and waits until there is room.
-    private bool _endsWhenAnswered; // It has asked for an unknown operation.
     private bool _hasLeft; // Its client has closed the session, and need not be waited for.
     private volatile bool _isOver;
     private ClientDelay _delay;
 
     public ServerConnection(CoordinationServer server, Socket socket)
     {
-        (_server, _socket) = (server, socket);
-        _sasl = Options.SaslUsers.Count == 0 ? null : new SaslExchange(Options.SaslUsers);
+        _server = server;
         _delay = new ClientDelay(Now());
         Peer = (IPEndPoint?)socket.RemoteEndPoint;
         Since = Options.TimeProvider.GetUtcNow();
-        _input = new ConnectionInput(socket, Options.Tls, server.IsPolled); // Must be ended: nothing fails later.
-        _sends = _input.MakeSendBuffer(this);
+        _socket = new ConnectionSocket(socket, Options.Tls, server.IsPolled); // Must be ended: nothing fails later.
+        _sends = _socket.MakeSendBuffer(this);
         _requests = new ServerConnectionRequests(_sends, server);
+        _intake = new FrameIntake(server, this, _socket, _received, _sends, _requests);
     }
 
     /// <summary>The address of its client; null if the client disconnected at once.</summary>
@@ -71,11 +66,12 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
     public Task Running { get; private set; } = Task.CompletedTask;
 
     /// <summary>How long the server has waited for its client to ask for a session or to disconnect.</summary>
-    public TimeSpan OwesFor => _delay.Age(Options.TimeProvider, isOver: _ensemble is { Phase: ConnectionPhase.Closed });
+    public TimeSpan OwesFor =>
+        _delay.Age(Options.TimeProvider, isOver: _intake.Ensemble is { Phase: ConnectionPhase.Closed });
 
     public bool TakesAtOnce => true;
 
-    public bool HasUnread => IsReading && _socket.HasUnread();
+    public bool HasUnread => IsReading && _socket.HasUnread;
 
     public int MostWaitingBytes => Options.MaxBufferedBytes;
 
@@ -91,7 +87,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
     /// <summary>Ends the connection at once. What waits to be sent is lost.</summary>
     public void Abort()
     {
-        if (!_input.TryClose())
+        if (!_socket.TryClose())
             return;
         lock (_sends.Gate)
         {
@@ -141,7 +137,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
                 return 1;
             int taken = _requests.Write(items);
             OnBuffersChanged();
-            CloseIfAnswered();
+            _intake.CloseIfAnswered();
             return taken;
         }
     }
@@ -197,7 +193,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         }
 
         if (resumes)
-            _ensemble?.Resume();
+            _intake.Ensemble?.Resume();
     }
 
     void ISendOwner.OnAllSent()
@@ -205,7 +201,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         _isOver = _hasLeft;
         try
         {
-            _socket.Shutdown(SocketShutdown.Send);
+            _socket.EndSending();
         }
         catch (Exception error) when (error is SocketException or ObjectDisposedException)
         {
@@ -219,20 +215,20 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
     private async Task RunAsync()
     {
         var yields = new YieldCounter(most: 16);
-        if (!_input.MayBeginAtOnce)
+        if (!_socket.MayBeginAtOnce)
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         try
         {
-            await _input.AuthenticateAsync().ConfigureAwait(false);
+            await _socket.AuthenticateAsync().ConfigureAwait(false);
             while (!_isOver)
             {
                 if (_idle.WasIdle)
                 {
                     _received.Trim();
-                    await _input.ReceiveAsync(Memory<byte>.Empty).ConfigureAwait(false);
+                    await _socket.ReceiveAsync(Memory<byte>.Empty).ConfigureAwait(false);
                 }
 
-                ValueTask<int> receiving = _input.ReceiveAsync(_received.MakeRoom());
+                ValueTask<int> receiving = _socket.ReceiveAsync(_received.MakeRoom());
                 yields.Count(hasToWait: _idle.WasIdle || !receiving.IsCompleted);
                 int count = await receiving.ConfigureAwait(false);
                 if (count == 0)
@@ -246,9 +242,9 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
                     await _reading!.WaitAsync().ConfigureAwait(false); // Not null: it is shut.
                 }
 
-                _input.Flush(_sends);
+                _socket.Flush(_sends);
                 if (yields.IsDue)
-                    await _input.YieldAsync().ConfigureAwait(false);
+                    await _socket.YieldAsync().ConfigureAwait(false);
             }
 
             _sends.Flush(); // Its client may have ended only its own half, and waits for answers.
@@ -265,12 +261,12 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         }
         finally
         {
-            _ensemble?.Dispose();
+            _intake.Ensemble?.Dispose();
             await _sends.WaitForEndAsync().ConfigureAwait(false); // As above.
             Abort();
             await _sends.ReleaseAsync().ConfigureAwait(false);
             _received.Dispose();
-            _input.End();
+            _socket.End();
             _server.Forget(this);
         }
     }
@@ -287,95 +283,15 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
             WrittenAnswers before = _requests.Written;
             int taken = 1; // By the last call.
             for (; HasRoom() && taken > 0; burst.GoOn())
-                frames += taken = TakeSome(now);
+                frames += taken = _intake.TakeSome(now, _isClosing);
 
             _server.Counters.CountBurst(ref Counters, Options.TimeProvider, now, frames, _requests.Written - before);
             if (taken > 0)
-                (_reading ??= new AsyncGate(_input.Scheduler)).Shut();
+                (_reading ??= new AsyncGate(_socket.Scheduler)).Shut();
             _requests.UntakenBytes = _received.HeldBytes;
             CountBytes();
             return taken == 0;
         }
-    }
-
-    // Takes one frame, or several gets or writes. Returns how many; 0 if no frame is complete.
-    private int TakeSome(long now)
-    {
-        if (_isClosing || _endsWhenAnswered)
-        {
-            _received.Skip(_received.Waiting.Length); // It was told to disconnect: what it sends is ignored.
-            return 0;
-        }
-
-        if (_ensemble is null && FourLetterWord.TryRead(_received.Waiting, out string? word))
-        {
-            if (FourLetterWord.TryAnswer(_server, word, _received.Waiting, _sends.Writer))
-                CloseWhenSent();
-            return _isClosing ? 1 : 0; // Otherwise more of it has to come.
-        }
-
-        if (_ensemble is not null && _requests.AnswerPlain(_ensemble, _received, now) is > 0 and var taken)
-            return taken;
-
-        int most = _ensemble is null ? FrameLimits.LongestGreeting : _server.Limits.MaxFrameBytes;
-        int headBytes = RequestRefusal.HeadBytesIn(_requests.Dialect);
-        switch (_received.TryTakeHead(most, headBytes, out ReadOnlySpan<byte> frame, out int length))
-        {
-            case FrameStatus.NeedMore:
-                return 0;
-            case FrameStatus.Malformed:
-                if (_server.Lines.MalformedFrame.IsDue(out long omitted))
-                    Log.MalformedFrame(_server.Logger, Peer, length, most, omitted);
-                CloseWhenSent();
-                return 0;
-            default:
-                if (_ensemble is null)
-                    Greet(frame);
-                else if (length > frame.Length)
-                    _requests.AnswerInTurn(_ensemble, RequestRefusal.Of(frame, now));
-                else
-                    TakeRequest(_ensemble, frame, now);
-                return 1;
-        }
-    }
-
-    private void TakeRequest(EnsembleConnection ensemble, ReadOnlySpan<byte> frame, long now)
-    {
-        var intake = new RequestIntake(ensemble, _requests, _sasl, now, frame.Length);
-        DecodedRequest decoded = intake.Take(frame, _server.Limits);
-        if (decoded.Fault == DecodeFault.None)
-            return;
-
-        Log.MalformedRequest(_server.Logger, Peer, decoded.OpCode, decoded.Fault);
-        _endsWhenAnswered = decoded.Fault == DecodeFault.UnknownOperation; // As in ZooKeeper.
-        if (decoded.HasHeader)
-            _requests.AnswerInTurn(
-                ensemble, RequestRefusal.Of(decoded, frame, _requests.Dialect, _server.Limits, ensemble, now));
-        else
-            CloseWhenSent();
-        CloseIfAnswered();
-    }
-
-    private void CloseIfAnswered()
-    {
-        if (_endsWhenAnswered && _requests.Count == 0)
-            CloseWhenSent();
-    }
-
-    private void Greet(ReadOnlySpan<byte> frame)
-    {
-        _server.Counters.CountHandshake();
-        DecodeFault fault = HandshakeCodec.Read(frame, out ConnectFrame asked);
-        if (fault != DecodeFault.None)
-        {
-            Log.MalformedRequest(_server.Logger, Peer, OpCode.CreateSession, fault);
-            CloseWhenSent();
-            return;
-        }
-
-        _requests.Suit(asked);
-        _ensemble = (EnsembleConnection)_server.Ensemble.Accept(this, _input.OriginOf(Peer, _requests.Dialect));
-        _ensemble.Connect(asked.Request);
     }
 
     private bool HasRoom() => _isClosing || (_requests.HasRoom && !IsFull);

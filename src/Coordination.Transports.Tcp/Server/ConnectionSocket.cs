@@ -11,10 +11,10 @@ using Coordination.Work;
 namespace Coordination.Transports.Tcp.Server;
 
 /// <summary>
-/// Receives the bytes of one connection: on the server's own threads, on the thread pool, or through TLS. It also knows
-/// which threads run the loop of the connection.
+/// The socket of one connection. It works on the server's own threads, on the thread pool, or through TLS. It also
+/// knows which threads run the loop of the connection.
 /// </summary>
-internal sealed class ConnectionInput
+internal sealed class ConnectionSocket
 {
     private readonly Socket _socket;
     private readonly SslStream? _secure; // Null without TLS.
@@ -25,7 +25,7 @@ internal sealed class ConnectionInput
     /// <param name="socket">The socket.</param>
     /// <param name="tls">The options for TLS; null without TLS.</param>
     /// <param name="isPolled">Whether to receive on the server's own threads; not with TLS.</param>
-    public ConnectionInput(Socket socket, TlsServerOptions? tls, bool isPolled)
+    public ConnectionSocket(Socket socket, TlsServerOptions? tls, bool isPolled)
     {
         (_socket, _tls) = (socket, tls);
         socket.NoDelay = true;
@@ -44,7 +44,10 @@ internal sealed class ConnectionInput
     /// <summary>Continues the loop of the connection after a pause.</summary>
     public IWorkScheduler Scheduler => _polled?.Scheduler ?? WorkScheduler.ThreadPool;
 
-    /// <summary>Makes the buffer for the other direction.</summary>
+    /// <summary>Whether bytes have arrived that were not received yet.</summary>
+    public bool HasUnread => _socket.HasUnread();
+
+    /// <summary>Makes the buffer that sends on this socket.</summary>
     public SendBuffer MakeSendBuffer(ISendOwner owner) =>
         _secure is null ? new(owner, new Lock(), _socket, _polled) : new(owner, new Lock(), _secure);
 
@@ -79,6 +82,9 @@ internal sealed class ConnectionInput
         else
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
     }
+
+    /// <summary>Tells the client that nothing more will be sent.</summary>
+    public void EndSending() => _socket.Shutdown(SocketShutdown.Send);
 
     /// <summary>Closes the socket, which ends a receive. False if it was closed before.</summary>
     public bool TryClose()

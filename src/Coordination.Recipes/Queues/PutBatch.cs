@@ -15,6 +15,7 @@ internal sealed class PutBatch : ICounterCompanion
     private readonly byte[][] _items;
     private readonly int _priority;
     private readonly long _dueMs;
+    private Zxid? _fitsAt; // The last change of the counter after which there was room.
 
     public PutBatch(
         ICoordinationClient client, ZPath queue, int capacity, IReadOnlyList<ReadOnlyMemory<byte>> items,
@@ -35,12 +36,12 @@ internal sealed class PutBatch : ICounterCompanion
 
     public async ValueTask<bool> AppliesAsync(ZNode? counter, CancellationToken cancellationToken)
     {
-        // Other znodes stand there too. If there is room for all of them, nothing need be told apart.
-        if ((counter?.Stat.NumChildren ?? 0) + Count <= _capacity)
-            return true;
-        ZChildren children = await _client.GetChildrenAsync(_queue, options: null, cancellationToken)
-            .ConfigureAwait(false);
-        return HasRoom(children.Names);
+        // Others may begin to wait while an attempt on this counter can still take effect. So the answer has to stay.
+        Zxid changedAt = counter?.Stat.Mzxid ?? Zxid.None;
+        if (_fitsAt != changedAt && !await FindRoomAsync(counter, cancellationToken).ConfigureAwait(false))
+            return false;
+        _fitsAt = changedAt;
+        return true;
     }
 
     /// <summary>Whether the batch waits for room. A batch that does comes before others.</summary>
@@ -60,5 +61,15 @@ internal sealed class PutBatch : ICounterCompanion
             var name = new ItemName(_priority, value - _items.Length + 1 + i, _dueMs);
             transaction.Create(_queue / name.Item, _items[i]);
         }
+    }
+
+    private async ValueTask<bool> FindRoomAsync(ZNode? counter, CancellationToken cancellationToken)
+    {
+        // Other znodes stand there too. If there is room for all of them, nothing need be told apart.
+        if ((counter?.Stat.NumChildren ?? 0) + Count <= _capacity)
+            return true;
+        ZChildren children = await _client.GetChildrenAsync(_queue, options: null, cancellationToken)
+            .ConfigureAwait(false);
+        return HasRoom(children.Names);
     }
 }

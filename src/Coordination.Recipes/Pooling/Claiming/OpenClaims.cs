@@ -42,7 +42,9 @@ internal sealed class OpenClaims(ICoordinationClient client, Action<ZPath> relea
     public List<Wish> ToWishes(PoolBook book, Zxid settled, bool isAllocator)
     {
         var wishes = new List<Wish>();
-        bool isLine = !isAllocator && _claims.Count > 0 && book.Asks.Any(static ask => ask.Record.Ask?.Now != true);
+
+        // Claims that do not wait for room count too: a far allocator answers them only if the others make way.
+        bool isLine = !isAllocator && book.Asks.Count > 0;
         foreach (DirectClaim claim in _claims.Values.ToArray())
         {
             if (claim.DecidedAfter > settled)

@@ -37,6 +37,30 @@ public sealed class FarPoolTests
         }
     });
 
+    [Fact]
+    public Task The_far_allocator_lets_its_own_slice_grow() => RunAsync(static async (_, far, churnAsync) =>
+    {
+        Task<Slice> claiming = far.ClaimAsync(Request).AsTask();
+        await churnAsync(500);
+        Task<ClaimRefusal> growing = (await claiming).ResizeAsync(BuiltPool.Cpu(2)).AsTask();
+
+        await churnAsync(500);
+
+        Assert.True(growing.IsCompleted);
+        Assert.Equal(ClaimRefusal.None, await growing);
+    });
+
+    [Fact]
+    public Task A_far_claim_that_does_not_wait_gets_free_room() => RunAsync(static async (_, far, churnAsync) =>
+    {
+        Task<ClaimResult> claiming = far.TryClaimAsync(Request).AsTask();
+
+        await churnAsync(500);
+
+        Assert.True(claiming.IsCompleted);
+        Assert.Equal(ClaimRefusal.None, (await claiming).Refusal);
+    });
+
     // The test gets the near pool, the far one, and a function that replaces a slice for a number of steps.
     private static Task RunAsync(Func<ResourcePool, ResourcePool, Func<int, Task>, Task> test) =>
         FarClient.RunAsync(async (nearClient, farClient) =>

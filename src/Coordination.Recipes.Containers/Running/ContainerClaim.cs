@@ -8,7 +8,8 @@ public sealed record ContainerClaim
 
     /// <summary>
     /// The fencing token of the claim. A host refuses a request if its container belongs to a claim with a greater one.
-    /// The container finds the token in the environment variable <c>COORDINATION_FENCING_TOKEN</c>.
+    /// The container finds the token in the environment variable <c>COORDINATION_FENCING_TOKEN</c>. A greater token
+    /// with the same <see cref="Id"/> leaves the container running with its old token. To replace it, change the id.
     /// </summary>
     public long FencingToken { get; init; }
 

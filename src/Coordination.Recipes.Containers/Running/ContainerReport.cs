@@ -44,4 +44,7 @@ public sealed record ContainerReport
 
     /// <summary>The bytes to pull, as far as the engine knows; 0 unless a pull is under way.</summary>
     public long ImageBytes { get; init; }
+
+    /// <summary>The <see cref="Deciding.RunWish.Work"/> of a container that has ended for good; else null.</summary>
+    internal string? EndedWork { get; init; }
 }

@@ -39,7 +39,7 @@ internal sealed record RunPast
     /// <summary>The last lines of the last run that has failed.</summary>
     public IReadOnlyList<string> LogTail { get; init; } = [];
 
-    /// <summary>What an earlier runner has reported, if the request has not changed since.</summary>
+    /// <summary>What an earlier runner has reported.</summary>
     public static RunPast Of(ContainerReport told) => new()
     {
         ExaminedStart = told.State is ContainerRunState.BackingOff or ContainerRunState.Succeeded

@@ -62,10 +62,8 @@ internal static class RunRule
     {
         if (sight.Past.End is { } end)
             return Rest(end);
-        if (sight.IsClaimed is null)
-            return new RunDecision(RunStep.Rest, ContainerRunState.Pending, Until: null, sight.ClaimProblem);
-        if (!sight.MayStart)
-            return Rest(ContainerRunState.Pending);
+        if (HoldBack(sight) is { } waiting)
+            return waiting;
         bool mustPull = sight.Past.Image == ImageSight.Missing
             || (request.PullsAlways && sight.Past.Image != ImageSight.Pulled);
         return mustPull
@@ -97,8 +95,16 @@ internal static class RunRule
         }
     }
 
-    private static RunDecision Start(RunSight sight) => sight.MayStart
-        ? new RunDecision(RunStep.Start, ContainerRunState.Starting) : Rest(ContainerRunState.Pending);
+    private static RunDecision Start(RunSight sight) =>
+        HoldBack(sight) ?? new RunDecision(RunStep.Start, ContainerRunState.Starting);
+
+    /// <summary>Returns the wait for the claim or for the turn to start; null if there is none.</summary>
+    private static RunDecision? HoldBack(RunSight sight) => sight switch
+    {
+        { IsClaimed: null } => new(RunStep.Rest, ContainerRunState.Pending, Until: null, sight.ClaimProblem),
+        { MayStart: false } => Rest(ContainerRunState.Pending),
+        _ => null,
+    };
 
     private static RunDecision Watch(RunSight sight, ContainerRequest request, ContainerDetails container)
     {

@@ -22,4 +22,7 @@ internal sealed record RunWish
     /// library, as it would replace all containers otherwise.
     /// </summary>
     public string Fingerprint { get; init; } = "";
+
+    /// <summary>Stands for the work. While it stays the same, a job that has ended does not run again.</summary>
+    public string Work => $"{Since.Value}-{Fingerprint}-{Request?.Restart}";
 }

@@ -30,6 +30,8 @@ internal sealed class ReportDocument
 
     public long? ImageBytes { get; set; }
 
+    public string? EndedWork { get; set; }
+
     public static ReportDocument Of(ContainerReport report) => new()
     {
         State = EnumText.Of(report.State),
@@ -43,6 +45,7 @@ internal sealed class ReportDocument
         LogTail = report.LogTail.Count == 0 ? null : report.LogTail.ToArray(),
         PulledBytes = report.PulledBytes == 0 ? null : report.PulledBytes,
         ImageBytes = report.ImageBytes == 0 ? null : report.ImageBytes,
+        EndedWork = report.EndedWork,
     };
 
     public ContainerReport ToReport() => new()
@@ -58,6 +61,7 @@ internal sealed class ReportDocument
         LogTail = [.. (LogTail ?? []).OfType<string>()],
         PulledBytes = PulledBytes ?? 0,
         ImageBytes = ImageBytes ?? 0,
+        EndedWork = EndedWork,
     };
 
     private static string? Some(string text) => text.Length == 0 ? null : text;

@@ -69,10 +69,12 @@ internal sealed class HostedRun(string name, ContainerReport? told)
     /// </summary>
     public CancellationTokenSource Ask(RunWish? next)
     {
-        bool isSame = next?.Since == Wish?.Since && next?.Fingerprint == Wish?.Fingerprint
-            && next?.Request?.Restart == Wish?.Request?.Restart;
-        Past = Wish is null && told is not null && told.Revision == next?.Revision
-            ? RunPast.Of(told) : Past.AfterChange(isSame);
+        if (Wish is not null || told is null)
+            Past = Past.AfterChange(isSameWork: next?.Work == Wish?.Work);
+        else if (told.Revision == next?.Revision)
+            Past = RunPast.Of(told);
+        else
+            Past = RunPast.Of(told).AfterChange(isSameWork: next is not null && next.Work == told.EndedWork);
 
         ClaimProblem = null;
         ZPath? claim = next?.Request?.Claim?.Znode;

@@ -252,6 +252,7 @@ internal sealed partial class RunKeeper(
             FailureCount = sight.Past.FailureCount,
             Problem = ReportText.Problem(next.Problem ?? sight.Past.Problem),
             LogTail = sight.Past.LogTail,
+            EndedWork = sight.Past.End is null ? null : sight.Wish?.Work,
         };
     }
 

@@ -69,6 +69,25 @@ public sealed class ContainerRunnerTests
         Assert.Equal(ContainerRunState.Running, next.State);
     });
 
+    [Theory, InlineData(true), InlineData(false)]
+    public Task A_change_between_two_runners_repeats_only_other_work(bool isSame) => RunnerWorld.RunAsync(async world =>
+    {
+        ContainerRequest job = RunnerWorld.Request() with { Restart = ContainerRestart.OnFailure };
+        world.Engine.Ends = static _ => 0;
+        await using (world.Start())
+            await world.AskAsync(job);
+        world.Engine.Remove(world.Container().Id);
+        ContainerSpec spec = isSame ? job.Spec with { Limits = new() { CpuMillis = 250 } }
+            : job.Spec with { Image = "other:1" };
+        await world.Runs.RequestAsync(RunnerWorld.Host, job with { Spec = spec });
+
+        await using ContainerRunner later = world.Start();
+        await world.PassAsync(5);
+
+        Assert.Equal(ContainerRunState.Succeeded, (await world.SeeAsync()).State);
+        Assert.Equal(isSame ? 1 : 2, world.Engine.Acts.Count(static act => act == "start web-1"));
+    });
+
     [Fact]
     public Task Work_that_is_done_is_not_done_again() => RunnerWorld.RunAsync(async world =>
     {

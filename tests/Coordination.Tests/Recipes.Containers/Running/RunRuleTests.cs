@@ -37,6 +37,18 @@ public sealed class RunRuleTests
         Assert.Equal(RunStep.Remove, RunRule.Decide(SightOf(wish, tag, ContainerStatus.Exited)).Step);
     }
 
+    [Theory, InlineData(ContainerStatus.Created), InlineData(ContainerStatus.Exited)]
+    public void A_container_is_not_started_before_its_claim_is_known(ContainerStatus status)
+    {
+        RunWish wish = WishFor(RunnerWorld.Request());
+        RunSight sight = SightOf(wish, TagOf(wish), status);
+
+        RunDecision unknown = RunRule.Decide(sight with { IsClaimed = null, ClaimProblem = "refused" });
+
+        Assert.Equal((RunStep.Rest, "refused"), (unknown.Step, unknown.Problem));
+        Assert.Equal(RunStep.Start, RunRule.Decide(sight).Step);
+    }
+
     [Fact]
     public void After_a_failure_nothing_is_done_before_the_pause_is_over()
     {

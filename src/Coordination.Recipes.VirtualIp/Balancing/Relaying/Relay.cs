@@ -15,10 +15,12 @@ internal sealed class Relay(Socket client, Socket server, RelayBuffers buffers, 
     private long _movedAt = clock.GetTimestamp();
     private volatile bool _isHalfClosed;
     private volatile bool _isBroken;
+    private int _sendCount; // Directions that send, and so do not notice a reset of their source.
     private long _arrivedBytes; // At the last call of StillDelivers; 0 if no reader was behind then.
 
-    /// <summary>Whether one of the directions has ended.</summary>
-    public bool IsHalfClosed => _isHalfClosed;
+    /// <summary>Whether one of the directions has ended, or will once its reader has taken the rest.</summary>
+    public bool IsHalfClosed =>
+        _isHalfClosed || (Volatile.Read(ref _sendCount) > 0 && (client.IsClosed() || server.IsClosed()));
 
     /// <summary>
     /// The time since something was read from one of the ends, or passed on to the other one, or an end has ended its
@@ -82,6 +84,7 @@ internal sealed class Relay(Socket client, Socket server, RelayBuffers buffers, 
                 used = to;
                 if (count == 0)
                     break;
+                Interlocked.Increment(ref _sendCount);
                 for (int sent = 0; sent < count;)
                 {
                     ReadOnlyMemory<byte> rest = buffer.AsMemory(sent, count - sent);
@@ -89,6 +92,7 @@ internal sealed class Relay(Socket client, Socket server, RelayBuffers buffers, 
                     Volatile.Write(ref _movedAt, clock.GetTimestamp());
                 }
 
+                Interlocked.Decrement(ref _sendCount);
                 used = from;
                 if (count < buffer.Length)
                 {
@@ -100,6 +104,8 @@ internal sealed class Relay(Socket client, Socket server, RelayBuffers buffers, 
                     await new LaterTurn(WorkScheduler.ThreadPool);
             }
 
+            if (HasSendTakenReset(from))
+                Abort();
             _isHalfClosed = true;
             if (!_isBroken)
                 to.Shutdown(SocketShutdown.Send);
@@ -114,6 +120,11 @@ internal sealed class Relay(Socket client, Socket server, RelayBuffers buffers, 
                 buffers.Return(buffer);
         }
     }
+
+    // Linux reports a reset once. If a send of the other direction has got the error, a receive finds a regular end.
+    // If the error is still there, the reset came after such an end.
+    private bool HasSendTakenReset(Socket from) => from.IsClosed() && !_isHalfClosed
+        && from.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.Error) is 0;
 
     // If the reader is gone, the other direction still relays what it has sent before, and finds its end.
     private void End(bool isReader)

@@ -11,6 +11,7 @@ internal static class SocketExtensions
     private const int TcpInfoBytes = 148;
     private const int ArrivedPlace = 120;
     private const int RestPlace = 144;
+    private const byte TcpClose = 7; // A value of tcpi_state, the first byte.
 
     /// <summary>Sends small writes at once, and notices a host that vanishes while nothing is sent.</summary>
     public static void Prepare(this Socket socket)
@@ -25,19 +26,16 @@ internal static class SocketExtensions
     /// </summary>
     public static (bool HasRest, long ArrivedBytes) SeeSent(this Socket socket)
     {
-        if (!OperatingSystem.IsLinux())
-            return default;
         Span<byte> info = stackalloc byte[TcpInfoBytes];
-        try
-        {
-            if (socket.GetRawSocketOption((int)SocketOptionLevel.Tcp, TcpInfo, info) < TcpInfoBytes)
-                return default;
-            return (BitConverter.ToUInt32(info[RestPlace..]) > 0, BitConverter.ToInt64(info[ArrivedPlace..]));
-        }
-        catch (Exception over) when (over is SocketException or ObjectDisposedException)
-        {
-            return default; // The connection has ended before.
-        }
+        return TryReadInfo(socket, info)
+            ? (BitConverter.ToUInt32(info[RestPlace..]) > 0, BitConverter.ToInt64(info[ArrivedPlace..])) : default;
+    }
+
+    /// <summary>Returns whether the connection was reset, or both sides have ended it. Only Linux tells.</summary>
+    public static bool IsClosed(this Socket socket)
+    {
+        Span<byte> state = stackalloc byte[1];
+        return TryReadInfo(socket, state) && state[0] == TcpClose;
     }
 
     /// <summary>Ends a connection so that the other end sees a reset, and not a regular end. Idempotent.</summary>
@@ -53,5 +51,18 @@ internal static class SocketExtensions
         }
 
         socket.Dispose();
+    }
+
+    private static bool TryReadInfo(Socket socket, Span<byte> info)
+    {
+        try
+        {
+            return OperatingSystem.IsLinux()
+                && socket.GetRawSocketOption((int)SocketOptionLevel.Tcp, TcpInfo, info) == info.Length;
+        }
+        catch (Exception over) when (over is SocketException or ObjectDisposedException)
+        {
+            return false; // The connection has ended before.
+        }
     }
 }

@@ -9,8 +9,18 @@ namespace Coordination.Recipes.Leases;
 internal sealed class Resignation
 {
     private readonly CancellationTokenSource _told = new();
+    private bool _isTold;
 
-    public void Tell() => _told.Cancel();
+    public bool IsTold => Volatile.Read(ref _isTold);
+
+    /// <summary>Ends the waits. Returns true for the first call only.</summary>
+    public bool Tell()
+    {
+        if (Interlocked.Exchange(ref _isTold, true))
+            return false;
+        _told.Cancel();
+        return true;
+    }
 
     /// <summary>Waits until the lease is given up; false if the time is over first.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>

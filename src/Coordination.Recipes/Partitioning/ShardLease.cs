@@ -11,7 +11,6 @@ namespace Coordination.Recipes.Partitioning;
 public sealed class ShardLease : ILease, IGuardingLease
 {
     private readonly GrantedPlace _grant;
-    private int _isOver;
 
     internal ShardLease(int shard, GrantedPlace grant)
     {
@@ -35,7 +34,7 @@ public sealed class ShardLease : ILease, IGuardingLease
     public CancellationToken Lost => _grant.Lost;
 
     /// <summary>Whether the lease was disposed.</summary>
-    internal bool IsGivenUp => Volatile.Read(ref _isOver) != 0;
+    internal bool IsGivenUp => Resignation.IsTold;
 
     internal Resignation Resignation { get; } = new();
 
@@ -53,13 +52,7 @@ public sealed class ShardLease : ILease, IGuardingLease
     /// the work returns this happens by itself. A member to whose share the shard belongs claims it then; this one may
     /// do so once the work has returned, after <see cref="PartitionOptions.RetryDelay"/>. Idempotent.
     /// </summary>
-    public ValueTask DisposeAsync()
-    {
-        if (Interlocked.Exchange(ref _isOver, 1) != 0)
-            return default;
-        Resignation.Tell();
-        return _grant.ReleaseAsync();
-    }
+    public ValueTask DisposeAsync() => Resignation.Tell() ? _grant.ReleaseAsync() : default;
 
     void IGuardingLease.AddGuards(ICoordinationTransaction transaction) => _grant.AddGuards(transaction);
 }

@@ -15,6 +15,11 @@ internal sealed class SliceKeeper(ICoordinationClient client, OwnSlices own)
     // Writes in the time that a slice is kept. So a few of them may fail.
     private const int Writes = 4;
 
+    // A write serves in place of the next one while it is younger than these shares of the time between two writes.
+    // The difference between them is the least time for which a proven version stays.
+    private const double FreshForProof = 0.25;
+    private const double FreshForKeeping = 0.5;
+
     // No znode has this version, so a check of it is refused.
     private const int NoVersion = int.MinValue;
 
@@ -72,13 +77,16 @@ internal sealed class SliceKeeper(ICoordinationClient client, OwnSlices own)
         if (slice is not { IsHeld: true, Entry: { } entry })
             return new LateVersion(NoVersion, Within: null);
         TimeSpan keepFor = TimeOf(entry);
-        bool isOwn = slice.KeptFor > keepFor - (keepFor / (4 * Writes))
+        bool isOwn = IsFresh(slice, keepFor, FreshForProof)
             ? await IsOwnAsync(slice, keepFor, cancellationToken).ConfigureAwait(false)
             : await TryWriteAsync(slice, keepFor, cancellationToken).ConfigureAwait(false);
         return new LateVersion(isOwn ? slice.Entry!.Version : NoVersion, Within: null); // Not null: it was granted.
     }
 
     private static TimeSpan TimeOf(SliceEntry slice) => TimeSpan.FromMilliseconds(slice.Record.KeepMs ?? 0);
+
+    private static bool IsFresh(OwnSlice slice, TimeSpan keepFor, double share) =>
+        slice.KeptFor > keepFor - (share * keepFor / Writes);
 
     private async Task ExpireAsync(OwnSlice slice)
     {
@@ -101,7 +109,7 @@ internal sealed class SliceKeeper(ICoordinationClient client, OwnSlices own)
             while (slice.IsHeld)
             {
                 await _clock.DelayAsync(keepFor / Writes, slice.KeepingEnded).ConfigureAwait(false);
-                bool isJustWritten = slice.KeptFor > keepFor - (keepFor / (2 * Writes));
+                bool isJustWritten = IsFresh(slice, keepFor, FreshForKeeping);
                 if (!isJustWritten && !await TryWriteAsync(slice, keepFor, slice.KeepingEnded).ConfigureAwait(false))
                     own.End(slice);
             }

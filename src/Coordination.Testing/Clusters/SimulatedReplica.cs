@@ -260,7 +260,7 @@ internal sealed class SimulatedReplica : ITransport
         if (options.AppliesOn is not null)
             options.BacklogBytes = 4 << 10; // So that a slow replica reaches it.
         if (_cluster.Mix.ShrinksWindows)
-            options.Window = new CommandWindow(64 << (3 * random.Fork("window").Next(3)));
+            options.Window = new CommandWindow(CommandWindow.LeastBytes << (3 * random.Fork("window").Next(3)));
         var storage = new StorageOptions
         {
             SegmentBytes = _cluster.SegmentBytes,

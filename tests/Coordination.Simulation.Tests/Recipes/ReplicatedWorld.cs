@@ -33,6 +33,8 @@ internal static class ReplicatedWorld
         Faults faults = world.Key == "losses" ? Faults.None : RecipeWorld.DrawFaults(simulation.Random);
         faults.ReplacementsPerMinute = world.Key == "losses" ? 0 : 1;
         faults.ClockJumpsPerMinute = Timed.Contains(world.Key) ? 0 : 1;
+        if (!Timed.Contains(world.Key) && simulation.Random.Fork("lag").Chance(0.3))
+            faults.SlowestApplying = TimeSpan.FromMilliseconds(200); // So a read often lacks the writes of others.
         SimulatedEnsemble cluster = simulation.Cluster(faults);
         int kills = 0;
         _ = KillLeadersAsync(simulation, cluster, () => kills++);

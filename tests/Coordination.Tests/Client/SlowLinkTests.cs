@@ -131,24 +131,16 @@ public sealed class SlowLinkTests
 
     private static Task RunAsync(
         int znodes, int bytes, int bytesPerSecond, Func<CoordinationClient, SlowLink, Task> read) =>
-        Simulation.RunAsync(1, async simulation =>
+        FarClient.RunAsync(bytesPerSecond, latency: TimeSpan.Zero, async (writer, reader, link) =>
     {
-        SimulatedTimeProvider time = simulation.TimeProvider;
-        await using InMemoryEnsemble ensemble = InMemoryEnsemble.Start(new() { TimeProvider = time });
-        await using CoordinationClient writer = await ConnectAsync(ensemble.Transport);
         await writer.CreateAsync("/large");
         for (int i = 0; i < znodes; i++)
             await writer.CreateAsync($"/large/{i}", new byte[bytes]);
-        var link = new SlowLink(ensemble.Transport, time, bytesPerSecond);
-        await using CoordinationClient reader = await ConnectAsync(link);
         ICoordinationSession session = reader.Session;
 
         await read(reader, link);
 
         Assert.True(session.IsValid);
-
-        ValueTask<CoordinationClient> ConnectAsync(ITransport transport) => CoordinationClient.ConnectAsync(
-            transport, new CoordinationClientOptions { TimeProvider = time, Random = simulation.Random });
     });
 
     private sealed class InTurn(ITransport[] servers) : ITransport, IRotatingTransport

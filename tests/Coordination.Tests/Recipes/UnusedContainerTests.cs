@@ -6,12 +6,14 @@ namespace Coordination.Tests.Recipes;
 /// <summary>A server keeps a container that never had a child. With a path per order, they pile up.</summary>
 public sealed class UnusedContainerTests
 {
-    [Theory, InlineData("lock"), InlineData("writer"), InlineData("semaphore"), InlineData("election")]
-    public void A_first_contender_leaves_nothing_behind_whenever_it_is_cancelled(string kind)
+    public static MatrixTheoryData<string, int> Cases => new(["lock", "writer", "semaphore", "election"], [0, 10]);
+
+    [Theory, MemberData(nameof(Cases))]
+    public void A_first_contender_leaves_nothing_behind_whenever_it_is_cancelled(string kind, int parentBytes)
     {
         var world = new InMemoryClient();
         CoordinationClient client = world.ConnectOver(new ObstructedTransport(world.Ensemble.Transport));
-        world.Finish(client.CreateAsync("/orders"));
+        world.Finish(client.CreateAsync("/orders", new byte[parentBytes]));
         Task<bool> seesHelper = client.WatchAsync("/orders/coordination-unused")
             .AnyAsync(static change => change.Type == WatchEventType.NodeCreated).AsTask();
 

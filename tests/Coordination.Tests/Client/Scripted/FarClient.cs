@@ -12,16 +12,24 @@ internal static class FarClient
 
     /// <param name="run">Gets the near client and the far one. The tree has <c>/line/0</c>.</param>
     public static Task RunAsync(Func<CoordinationClient, CoordinationClient, Task> run) =>
+        RunAsync(bytesPerSecond: 1e7, latency: 2.5 * Step, async (near, far, _) =>
+    {
+        await near.EnsurePathAsync("/line/0");
+        await run(near, far);
+    });
+
+    /// <summary>The same with an empty tree, and with another link for the far client.</summary>
+    public static Task RunAsync(
+        double bytesPerSecond, TimeSpan latency, Func<CoordinationClient, CoordinationClient, SlowLink, Task> run) =>
         Simulation.RunAsync(1, async simulation =>
     {
         SimulatedTimeProvider time = simulation.TimeProvider;
         await using InMemoryEnsemble ensemble = InMemoryEnsemble.Start(new() { TimeProvider = time });
         await using CoordinationClient near = await ConnectAsync(ensemble.Transport);
-        await using CoordinationClient far =
-            await ConnectAsync(new SlowLink(ensemble.Transport, time, bytesPerSecond: 1e7) { Latency = 2.5 * Step });
-        await near.EnsurePathAsync("/line/0");
+        var link = new SlowLink(ensemble.Transport, time, bytesPerSecond) { Latency = latency };
+        await using CoordinationClient far = await ConnectAsync(link);
 
-        await run(near, far);
+        await run(near, far, link);
 
         ValueTask<CoordinationClient> ConnectAsync(ITransport transport) => CoordinationClient.ConnectAsync(
             transport, new CoordinationClientOptions { TimeProvider = time, Random = simulation.Random });

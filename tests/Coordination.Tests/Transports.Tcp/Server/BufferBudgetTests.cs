@@ -1,7 +1,11 @@
+using System.Net;
+using System.Security.Cryptography.X509Certificates;
 using Coordination.Requests;
 using Coordination.Tests.Ensemble;
+using Coordination.Tests.Transports.Tcp.Tls;
 using Coordination.Transports.Tcp;
 using Coordination.Transports.Tcp.Server;
+using Coordination.Transports.Tcp.Tls;
 
 namespace Coordination.Tests.Transports.Tcp.Server;
 
@@ -28,7 +32,7 @@ public sealed class BufferBudgetTests
     public async Task Without_room_a_large_frame_closes_only_its_connection(bool writes, bool usesOwnThreads)
     {
         using var logged = new SemaphoreSlim(0);
-        var log = new RecordingLogger { Told = id => _ = id == EventIds.BuffersFull ? logged.Release() : 0 };
+        RecordingLogger log = ReleaseWhenFull(logged);
         await using TcpWorld world = TcpWorld.Start(
             o => (o.MaxTotalBufferedBytes, o.UsesOwnThreads, o.LoggerFactory) = (1, usesOwnThreads, log));
         await using RawClient large = await RawClient.OpenAsync(world.Server.EndPoint);
@@ -51,4 +55,34 @@ public sealed class BufferBudgetTests
         await world.Server.DisposeAsync();
         Assert.Equal(others, world.Server.Buffers.Bytes);
     }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task The_session_stays_and_gets_its_answer_once_there_is_room(bool hasTls)
+    {
+        using var authority = new TestAuthority();
+        using X509Certificate2 certificate = authority.Issue("CN=server", IPAddress.Loopback);
+        using var logged = new SemaphoreSlim(0);
+        await using TcpWorld world = TcpWorld.Start(options =>
+        {
+            options.MaxTotalBufferedBytes = 1;
+            options.LoggerFactory = ReleaseWhenFull(logged);
+            options.Tls = hasTls ? new TlsServerOptions { Certificate = () => certificate } : null;
+        });
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+            world.Transport(o => o.Tls = hasTls ? new() { Authorities = () => authority.Authorities } : null),
+            new() { SessionTimeout = TimeSpan.FromSeconds(40) });
+        await client.CreateAsync("/own", LargeWrite.Data, CreateMode.Ephemeral);
+        long others = 0;
+        world.Server.Buffers.TryCount(ref others, Free + 1);
+
+        Task<Exception?> cut = Record.ExceptionAsync(async () => await client.GetAsync("/own")).AsTask();
+        await logged.WaitAsync(TestContext.Current.CancellationToken);
+        world.Server.Buffers.TryCount(ref others, 0);
+
+        Assert.True(await cut is null or CoordinationException { Code: ErrorCode.ConnectionLoss });
+        Assert.Equal(client.Session.Id, (await client.GetAsync("/own")).Stat.EphemeralOwner);
+    }
+
+    private static RecordingLogger ReleaseWhenFull(SemaphoreSlim logged) =>
+        new() { Told = id => _ = id == EventIds.BuffersFull ? logged.Release() : 0 };
 }

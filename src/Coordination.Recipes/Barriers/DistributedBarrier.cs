@@ -35,12 +35,14 @@ public sealed class DistributedBarrier
     /// <summary>Closes the barrier. It may be closed already.</summary>
     /// <exception cref="RequestRejectedException">The client has no right to create the znode
     /// (<see cref="ErrorCode.NoAuth"/>).</exception>
+    /// <exception cref="OutcomeUnknownException">An answer was lost, and the next attempt was refused.</exception>
     public ValueTask CloseAsync(CancellationToken cancellationToken = default) =>
         RepeatAsync(TryCloseAsync, cancellationToken);
 
     /// <summary>Opens the barrier, so that all processes that wait go on. It may be open already.</summary>
     /// <exception cref="RequestRejectedException">The client has no right to delete the znode
     /// (<see cref="ErrorCode.NoAuth"/>), or there are znodes below it (<see cref="ErrorCode.NotEmpty"/>).</exception>
+    /// <exception cref="OutcomeUnknownException">An answer was lost, and the next attempt was refused.</exception>
     public ValueTask OpenAsync(CancellationToken cancellationToken = default) =>
         RepeatAsync(TryOpenAsync, cancellationToken);
 
@@ -81,6 +83,7 @@ public sealed class DistributedBarrier
     private async ValueTask RepeatAsync(
         Func<CancellationToken, ValueTask<bool>> attempt, CancellationToken cancellationToken)
     {
+        bool mayBeDone = false;
         while (true)
         {
             try
@@ -88,8 +91,13 @@ public sealed class DistributedBarrier
                 if (await RepeatedCall.WhileRefusedAsync(_client, attempt, cancellationToken).ConfigureAwait(false))
                     return;
             }
+            catch (RequestRejectedException late) when (mayBeDone)
+            {
+                throw LateRefusal.Of(late);
+            }
             catch (Exception unknown) when (unknown is OutcomeUnknownException or SessionExpiredException)
             {
+                mayBeDone |= unknown is not SessionExpiredException { MayHaveHappened: false };
                 await PassingRefusal.PassFailureAsync(_client, unknown, cancellationToken).ConfigureAwait(false);
             }
         }

@@ -47,7 +47,7 @@ internal sealed class CounterWrite(
 
             if (change.Of(now.Value) is not { } value || (companion is not null
                 && !await companion.AppliesAsync(znode, cancellationToken).ConfigureAwait(false)))
-                return (true, null);
+                return (true, await FindLateValueAsync(cancellationToken).ConfigureAwait(false));
             // While an attempt is open, the next look is for that, and soon.
             if (_open is null && znode is not null
                 && await courtesy.WaitAsync(isAnybodyInLine, cancellationToken).ConfigureAwait(false))
@@ -92,6 +92,15 @@ internal sealed class CounterWrite(
 
         await client.SyncAsync(path, options: null, cancellationToken).ConfigureAwait(false);
         return await writer.Line.ReadAsync(cancellationToken).ConfigureAwait(false);
+    }
+
+    // The open attempt may have taken effect since the counter was read. Then its companion does not apply any more.
+    private async ValueTask<long?> FindLateValueAsync(CancellationToken cancellationToken)
+    {
+        if (_open is not { } open)
+            return null;
+        (ZNode? znode, _) = await ReadAsync(cancellationToken).ConfigureAwait(false);
+        return HasHappened(open, CounterRecord.Of(znode), znode?.Stat) == true ? open.Record.Value : null;
     }
 
     /// <summary>Whether an attempt without an answer has taken effect; null if it may yet.</summary>

@@ -55,6 +55,7 @@ public sealed class LeaseSemaphore
     /// Changes the number of permits for all processes. New permits are granted at once. If there are fewer, holders
     /// keep theirs until they dispose them. Processes that asked for another number follow the change.
     /// </summary>
+    /// <exception cref="OutcomeUnknownException">An answer was lost, and the next attempt was refused.</exception>
     public ValueTask ResizeAsync(int permits, CancellationToken cancellationToken = default)
     {
         CheckPermits(permits);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Coordination.Recipes.Internal;
 using Coordination.Recipes.WaitingLine;
 using Microsoft.Extensions.Logging;
 
@@ -60,14 +61,24 @@ internal sealed partial class SemaphoreSize(ICoordinationClient client, ZPath pa
 
     public async ValueTask ChangeAsync(int permits, CancellationToken cancellationToken)
     {
-        while (true)
+        bool mayBeDone = false;
+        try
         {
-            ZNode? znode = await client.TryGetAsync(path, options: null, cancellationToken).ConfigureAwait(false);
-            if (znode is null)
-                await ContainerParent.EnsureAsync(client, path, cancellationToken).ConfigureAwait(false);
-            else if (await TrySetAsync(permits, AnyVersion, cancellationToken).ConfigureAwait(false) is { } version
-                && (znode.Value.Data.IsEmpty || version > FirstVersion))
-                break; // If a person created the znode with a number, it is written twice, so that the version tells.
+            while (true)
+            {
+                ZNode? znode = await client.TryGetAsync(path, options: null, cancellationToken).ConfigureAwait(false);
+                if (znode is null)
+                    await ContainerParent.EnsureAsync(client, path, cancellationToken).ConfigureAwait(false);
+                else if (await TrySetAsync(permits, AnyVersion, cancellationToken).ConfigureAwait(false) is { } version
+                    && (znode.Value.Data.IsEmpty || version > FirstVersion))
+                    break; // If a person created the znode with a number, it is written twice. So the version tells.
+                else
+                    mayBeDone = true;
+            }
+        }
+        catch (RequestRejectedException late) when (mayBeDone)
+        {
+            throw LateRefusal.Of(late);
         }
 
         Volatile.Write(ref _permits, permits);

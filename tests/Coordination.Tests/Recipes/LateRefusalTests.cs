@@ -92,6 +92,14 @@ public sealed class LateRefusalTests
     }
 
     [Fact]
+    public void The_closing_of_a_barrier_is_unknown() =>
+        AssertUnknown(() => _client.Barrier("/b").CloseAsync().AsTask(), IsWrite, mayWrite: false);
+
+    [Fact]
+    public void The_new_size_of_a_semaphore_is_unknown() => AssertUnknown(
+        () => _client.Semaphore("/s", 1).ResizeAsync(2).AsTask(), static request => request is SetDataRequest, false);
+
+    [Fact]
     public void The_removal_of_a_tenant_is_unknown()
     {
         ResourcePool pool = _client.ResourcePool("/pool");

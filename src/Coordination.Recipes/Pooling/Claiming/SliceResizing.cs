@@ -30,8 +30,14 @@ internal sealed class SliceResizing(
                 ClaimRefusal refusal = entry.Held.Covers(amounts)
                     ? await ShrinkAsync(slice, entry, amounts, cancellationToken).ConfigureAwait(false)
                     : await GrowAsync(slice, entry, amounts, attempt, cancellationToken).ConfigureAwait(false);
-                if (refusal != ClaimRefusal.Conflict || attempt == PoolClaims.MostAttempts)
+                if (refusal != ClaimRefusal.Conflict)
                     return refusal;
+                if (attempt < PoolClaims.MostAttempts)
+                    continue;
+
+                // The answer to the last write may have been lost.
+                await WithdrawSurelyAsync(slice, cancellationToken).ConfigureAwait(false);
+                return slice.IsHeld && slice.Entry?.Held == amounts ? ClaimRefusal.None : refusal;
             }
 
             throw new InvalidOperationException($"The slice '{PoolPaths.IdOf(slice.Path)}' is not held any more.");
@@ -93,18 +99,22 @@ internal sealed class SliceResizing(
         }
         catch (OperationCanceledException)
         {
-            try
-            {
-                await WithdrawAsync(slice, cancellationToken).ConfigureAwait(false);
-            }
-            catch (OperationCanceledException)
-            {
-                own.Run(WithdrawLaterAsync(slice));
-                throw;
-            }
-
+            await WithdrawSurelyAsync(slice, cancellationToken).ConfigureAwait(false);
             route.OnSilence();
             return ClaimRefusal.Conflict;
+        }
+    }
+
+    private async ValueTask WithdrawSurelyAsync(OwnSlice slice, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await WithdrawAsync(slice, cancellationToken).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException)
+        {
+            own.Run(WithdrawLaterAsync(slice));
+            throw;
         }
     }
 

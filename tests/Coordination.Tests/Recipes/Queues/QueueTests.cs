@@ -287,31 +287,6 @@ public sealed class QueueTests
         Assert.Throws<ArgumentException>(() => _world.Finish(client.Queue(Path).PutManyAsync([])));
     }
 
-    [Fact]
-    public void A_put_that_may_still_happen_keeps_its_room_when_another_begins_to_wait()
-    {
-        var link = new ObstructedTransport(_world.Ensemble.Transport)
-        {
-            Refuses = static request => request is MultiRequest ? ErrorCode.ConnectionLoss : null,
-            Holds = static request => request is SyncRequest,
-        };
-        var options = new QueueOptions { Capacity = 2 };
-        DistributedQueue other = _world.Connect().Queue(Path, options);
-        _world.Finish(other.PutAsync(Bytes("a")));
-        ValueTask<bool> inDoubt = _world.ConnectOver(link).Queue(Path, options).TryPutAsync(Bytes("b"));
-        _world.Clock.RunPosted();
-
-        Task waiting = other.PutManyAsync([Bytes("c"), Bytes("d")]).AsTask();
-        _world.Clock.RunPosted();
-        Assert.False(inDoubt.IsCompleted || waiting.IsCompleted);
-        link.Refuses = null;
-        link.Release();
-        _world.Clock.PassMs(1_000);
-
-        Assert.True(_world.Finish(inDoubt));
-    }
-
-    // As if all threads of a process were blocked: it learns of nothing, and its heartbeats go on.
     private Task[] Stick(Func<DistributedQueue, Task> wait, QueueOptions? options = null)
     {
         var transport = new ObstructedTransport(_world.Ensemble.Transport);

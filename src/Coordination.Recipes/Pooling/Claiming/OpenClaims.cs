@@ -8,6 +8,9 @@ namespace Coordination.Recipes.Pooling.Claiming;
 /// <param name="release">Gives a slice back that nobody waits for any more.</param>
 internal sealed class OpenClaims(ICoordinationClient client, Action<ZPath> release)
 {
+    // An allocator that nobody overtakes answers sooner.
+    private static readonly TimeSpan Overdue = TimeSpan.FromMilliseconds(250);
+
     private readonly Dictionary<ZPath, DirectClaim> _claims = [];
 
     public int Count => _claims.Count;
@@ -42,12 +45,13 @@ internal sealed class OpenClaims(ICoordinationClient client, Action<ZPath> relea
     public List<Wish> ToWishes(PoolBook book, Zxid settled, bool isAllocator)
     {
         var wishes = new List<Wish>();
-
-        // Claims that do not wait for room count too: a far allocator answers them only if the others make way.
-        bool isLine = !isAllocator && book.Asks.Count > 0;
+        long now = client.TimeProvider.GetTimestamp();
+        bool makesWay = !isAllocator && _claims.Count > 0;
+        bool isLine = makesWay && book.Asks.Any(static ask => ask.Record.Ask?.Now != true);
+        bool holdsBack = makesWay && !isLine && HasOverdueAsk(book, now);
         foreach (DirectClaim claim in _claims.Values.ToArray())
         {
-            if (claim.DecidedAfter > settled)
+            if (claim.DecidedAfter > settled || (holdsBack && MayHoldBack(claim, now)))
                 continue;
             if (isLine && !claim.Insists)
                 Refuse(claim.Path, ClaimRefusal.Conflict);
@@ -92,6 +96,23 @@ internal sealed class OpenClaims(ICoordinationClient client, Action<ZPath> relea
             claim.Answer.TrySetException(why);
         _claims.Clear();
     }
+
+    // Direct claims can overtake a far allocator for ever. So they pause for an overdue answer, but only for as long as
+    // its caller waits: the allocator may be stuck.
+    private bool HasOverdueAsk(PoolBook book, long now)
+    {
+        bool isFound = false;
+        foreach (SliceEntry ask in book.Asks)
+        {
+            TimeSpan age = client.TimeProvider.GetElapsedTime(ask.SeenAt ??= now, now);
+            isFound |= age >= Overdue && age < PoolClaims.Patience;
+        }
+
+        return isFound;
+    }
+
+    private bool MayHoldBack(DirectClaim claim, long now) =>
+        !claim.Insists && client.TimeProvider.GetElapsedTime(claim.HeldBackAt ??= now, now) < PoolClaims.Patience;
 
     private void Answer(
         DirectClaim claim, ClaimRefusal refusal, SliceEntry? slice, ICoordinationSession session)

@@ -55,14 +55,16 @@ public sealed class FarPoolTests
     {
         Task<ClaimResult> claiming = far.TryClaimAsync(Request).AsTask();
 
-        await churnAsync(500);
+        TimeSpan madeWay = await churnAsync(500);
 
+        Assert.InRange(madeWay.TotalSeconds, 0, 1);
         Assert.True(claiming.IsCompleted);
         Assert.Equal(ClaimRefusal.None, (await claiming).Refusal);
     });
 
-    // The test gets the near pool, the far one, and a function that replaces a slice for a number of steps.
-    private static Task RunAsync(Func<ResourcePool, ResourcePool, Func<int, Task>, Task> test) =>
+    // The test gets the near pool, the far one, and a function that replaces a slice for a number of steps. That
+    // returns how long the near pool has waited.
+    private static Task RunAsync(Func<ResourcePool, ResourcePool, Func<int, Task<TimeSpan>>, Task> test) =>
         FarClient.RunAsync(async (nearClient, farClient) =>
     {
         await using ResourcePool near = nearClient.ResourcePool("/pool");
@@ -73,6 +75,7 @@ public sealed class FarPoolTests
 
         await test(near, far, async steps =>
         {
+            long begin = nearClient.TimeProvider.GetTimestamp();
             for (int i = 0; i < steps; i++)
             {
                 Slice next = await near.ClaimAsync(Request);
@@ -80,6 +83,8 @@ public sealed class FarPoolTests
                 brief = next;
                 await nearClient.TimeProvider.DelayAsync(FarClient.Step);
             }
+
+            return nearClient.TimeProvider.GetElapsedTime(begin) - (steps * FarClient.Step);
         });
     });
 }

@@ -1,4 +1,5 @@
 using Coordination.Recipes.Pooling;
+using Coordination.Recipes.Pooling.Claiming;
 using Coordination.Requests;
 using Coordination.Tests.Client.Scripted;
 
@@ -56,5 +57,48 @@ public sealed class ObstructedPoolTests : PoolFixture
 
         Assert.True(update.IsCanceled && Claim(8).IsHeld);
         Assert.Equal(8, host.Offer.Capacity.CpuMillis);
+    }
+
+    [Fact]
+    public void A_slice_that_shrinks_by_its_last_attempt_says_so_although_the_answer_is_lost()
+    {
+        Offer("h", 4);
+        var server = new ObstructedTransport(World.Ensemble.Transport);
+        var link = new BreakableTransport(server, isReplayed: false);
+        Slice slice = Assert.IsType<Slice>(
+            TryClaim(World.ConnectOver(link).ResourcePool(Path), BuiltPool.Request("a", 4)).Slice);
+        int left = PoolClaims.MostAttempts;
+        server.LosesAnswer = request => request is SetDataRequest && --left == 0;
+        server.Refuses = request => request is SetDataRequest && left > 0 ? ErrorCode.ThrottledOp : null;
+
+        ValueTask<ClaimRefusal> resizing = slice.ResizeAsync(BuiltPool.Cpu(2));
+        while (left > 0 && !resizing.IsCompleted)
+            Pass();
+        link.Break();
+        PassSeconds(2);
+
+        Assert.Equal((ClaimRefusal.None, 2), (World.Finish(resizing), Report().Used.CpuMillis));
+    }
+
+    [Fact]
+    public void An_allocator_that_cannot_answer_holds_direct_claims_up_only_briefly()
+    {
+        Offer("h", 4);
+        var server = new ObstructedTransport(World.Ensemble.Transport);
+        var options = new PoolOptions { UsesAllocator = true };
+        TryClaim(World.ConnectOver(server).ResourcePool(Path, options), BuiltPool.Request("a", 1));
+        ResourcePool stuck = World.ConnectOver(server).ResourcePool(Path, options);
+        server.Refuses = static request => request is MultiRequest or DeleteRequest ? ErrorCode.ThrottledOp : null;
+        Task unanswered = stuck.TryClaimAsync(BuiltPool.Request("a", 1)).AsTask();
+        Pass();
+        Assert.True(Claim(1).IsHeld);
+
+        Task held = Pool.ClaimAsync(BuiltPool.Request("a", 1)).AsTask();
+        Pass();
+        Assert.False(held.IsCompleted);
+        PassSeconds(2);
+
+        Assert.True(held.IsCompletedSuccessfully && !unanswered.IsCompleted);
+        Assert.True(Claim(1).IsHeld);
     }
 }

@@ -45,7 +45,7 @@ internal sealed class SliceEntry
     /// <summary>Whether this process may not write what the claim needs.</summary>
     public bool IsBarred { get; set; }
 
-    /// <summary>When a direct claim of this process first found it unanswered, a timestamp.</summary>
+    /// <summary>When this process first saw the claim unanswered, a timestamp.</summary>
     public long? SeenAt { get; set; }
 
     /// <summary>The slice that a znode holds; null if it holds something else.</summary>

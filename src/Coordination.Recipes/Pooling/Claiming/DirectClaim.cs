@@ -33,9 +33,6 @@ internal sealed class DirectClaim(
     /// <summary>The last change of the slice that its holder knows. The book may not have it yet.</summary>
     public Zxid ChangedAt { get; init; }
 
-    /// <summary>When it first paused for the allocator, a timestamp; null if it never did.</summary>
-    public long? HeldBackAt { get; set; }
-
     /// <summary>The answer, for the caller.</summary>
     public Completion<DirectAnswer> Answer { get; } = new(scheduler);
 
@@ -60,7 +57,6 @@ internal sealed class DirectClaim(
     {
         DecidedAfter = zxid,
         ChangedAt = ChangedAt,
-        HeldBackAt = HeldBackAt,
         Misses = Misses,
         _cost = _cost,
     };

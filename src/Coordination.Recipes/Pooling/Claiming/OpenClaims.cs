@@ -8,10 +8,8 @@ namespace Coordination.Recipes.Pooling.Claiming;
 /// <param name="release">Gives a slice back that nobody waits for any more.</param>
 internal sealed class OpenClaims(ICoordinationClient client, Action<ZPath> release)
 {
-    // An allocator that nobody overtakes answers sooner.
-    private static readonly TimeSpan Overdue = TimeSpan.FromMilliseconds(250);
-
     private readonly Dictionary<ZPath, DirectClaim> _claims = [];
+    private readonly DirectPause _pause = new(client.TimeProvider);
 
     public int Count => _claims.Count;
 
@@ -45,13 +43,12 @@ internal sealed class OpenClaims(ICoordinationClient client, Action<ZPath> relea
     public List<Wish> ToWishes(PoolBook book, Zxid settled, bool isAllocator)
     {
         var wishes = new List<Wish>();
-        long now = client.TimeProvider.GetTimestamp();
         bool makesWay = !isAllocator && _claims.Count > 0;
         bool isLine = makesWay && book.Asks.Any(static ask => ask.Record.Ask?.Now != true);
-        bool holdsBack = makesWay && !isLine && HasOverdueAsk(book, now);
+        bool pauses = makesWay && !isLine && _pause.IsDue(book.Asks);
         foreach (DirectClaim claim in _claims.Values.ToArray())
         {
-            if (claim.DecidedAfter > settled || (holdsBack && MayHoldBack(claim, now)))
+            if (claim.DecidedAfter > settled || (pauses && !claim.Insists))
                 continue;
             if (isLine && !claim.Insists)
                 Refuse(claim.Path, ClaimRefusal.Conflict);
@@ -96,23 +93,6 @@ internal sealed class OpenClaims(ICoordinationClient client, Action<ZPath> relea
             claim.Answer.TrySetException(why);
         _claims.Clear();
     }
-
-    // Direct claims can overtake a far allocator for ever. So they pause for an overdue answer, but only for as long as
-    // its caller waits: the allocator may be stuck.
-    private bool HasOverdueAsk(PoolBook book, long now)
-    {
-        bool isFound = false;
-        foreach (SliceEntry ask in book.Asks)
-        {
-            TimeSpan age = client.TimeProvider.GetElapsedTime(ask.SeenAt ??= now, now);
-            isFound |= age >= Overdue && age < PoolClaims.Patience;
-        }
-
-        return isFound;
-    }
-
-    private bool MayHoldBack(DirectClaim claim, long now) =>
-        !claim.Insists && client.TimeProvider.GetElapsedTime(claim.HeldBackAt ??= now, now) < PoolClaims.Patience;
 
     private void Answer(
         DirectClaim claim, ClaimRefusal refusal, SliceEntry? slice, ICoordinationSession session)

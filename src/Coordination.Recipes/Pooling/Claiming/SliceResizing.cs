@@ -25,6 +25,7 @@ internal sealed class SliceResizing(
         await slice.Changes.EnterAsync(cancellationToken).ConfigureAwait(false);
         try
         {
+            Zxid? before = slice.Entry?.ChangedAt;
             for (int attempt = 1; slice is { IsHeld: true, Entry: { } entry }; attempt++)
             {
                 ClaimRefusal refusal = entry.Held.Covers(amounts)
@@ -35,9 +36,11 @@ internal sealed class SliceResizing(
                 if (attempt < PoolClaims.MostAttempts)
                     continue;
 
-                // The answer to the last write may have been lost.
-                await WithdrawSurelyAsync(slice, cancellationToken).ConfigureAwait(false);
-                return slice.IsHeld && slice.Entry?.Held == amounts ? ClaimRefusal.None : refusal;
+                // The answer to the last write may have been lost. The slice was read again then.
+                if (slice.Entry is { Record.Ask: not null })
+                    await WithdrawSurelyAsync(slice, cancellationToken).ConfigureAwait(false);
+                return slice is { IsHeld: true, Entry: { } now } && now.ChangedAt != before && now.Held == amounts
+                    ? ClaimRefusal.None : refusal;
             }
 
             throw new InvalidOperationException($"The slice '{PoolPaths.IdOf(slice.Path)}' is not held any more.");

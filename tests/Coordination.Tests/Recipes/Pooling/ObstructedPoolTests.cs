@@ -80,10 +80,25 @@ public sealed class ObstructedPoolTests : PoolFixture
         Assert.Equal((ClaimRefusal.None, 2), (World.Finish(resizing), Report().Used.CpuMillis));
     }
 
+    [Theory, InlineData(2), InlineData(4)]
+    public void A_resize_ends_if_the_server_stays_busy(int cpu)
+    {
+        Offer("h", 4);
+        var server = new ObstructedTransport(World.Ensemble.Transport);
+        Slice slice = Assert.IsType<Slice>(
+            TryClaim(World.ConnectOver(server).ResourcePool(Path), BuiltPool.Request("a", 4)).Slice);
+        server.Refuses = static request => request is SetDataRequest or GetDataRequest ? ErrorCode.ThrottledOp : null;
+
+        ValueTask<ClaimRefusal> resizing = slice.ResizeAsync(BuiltPool.Cpu(cpu));
+        PassSeconds(2 * PoolClaims.MostAttempts);
+
+        Assert.Equal(ClaimRefusal.Conflict, World.Finish(resizing));
+    }
+
     [Fact]
     public void An_allocator_that_cannot_answer_holds_direct_claims_up_only_briefly()
     {
-        Offer("h", 4);
+        Offer("h", 8);
         var server = new ObstructedTransport(World.Ensemble.Transport);
         var options = new PoolOptions { UsesAllocator = true };
         TryClaim(World.ConnectOver(server).ResourcePool(Path, options), BuiltPool.Request("a", 1));
@@ -99,6 +114,8 @@ public sealed class ObstructedPoolTests : PoolFixture
         PassSeconds(2);
 
         Assert.True(held.IsCompletedSuccessfully && !unanswered.IsCompleted);
-        Assert.True(Claim(1).IsHeld);
+        _ = World.ConnectOver(server).ResourcePool(Path, options).TryClaimAsync(BuiltPool.Request("a", 1)).AsTask();
+        Pass();
+        Assert.True(Claim(1).IsHeld && Claim(1).IsHeld);
     }
 }

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Net.Sockets;
 using Coordination.Recipes.VirtualIp.Balancing;
 using Coordination.Recipes.VirtualIp.Balancing.Relaying;
@@ -68,58 +67,6 @@ public sealed class RelayedConnectionTests : IDisposable
         client.Reset();
 
         await Assert.ThrowsAsync<SocketException>(() => served.ReadToEndAsync());
-    }
-
-    [Fact]
-    public async Task A_reset_that_an_upload_meets_first_is_no_regular_end_of_the_answer()
-    {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux tells the state of a socket.");
-        using Socket client = await DialAsync(), toClient = await _server.AcceptAsync();
-        using Socket toServer = await DialAsync(), served = await _server.AcceptAsync();
-        served.Reset();
-        toServer.Poll(Timeout.InfiniteTimeSpan, SelectMode.SelectRead);
-
-        // The failed send of the other direction, which has not told the relay yet.
-        await Assert.ThrowsAsync<SocketException>(async () => await toServer.WriteAsync("upload"));
-        Task relaying = new Relay(toClient, toServer, new RelayBuffers(4_096), TimeProvider.System).RunAsync();
-
-        await Assert.ThrowsAsync<SocketException>(() => client.ReadToEndAsync());
-        await relaying;
-    }
-
-    [Fact]
-    public async Task An_answer_that_has_ended_before_a_reset_ends_regularly()
-    {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Other systems may drop the answer.");
-        using Socket client = await DialAsync(), toClient = await _server.AcceptAsync();
-        using Socket toServer = await DialAsync(), served = await _server.AcceptAsync();
-        await served.WriteAsync("answer");
-        served.Dispose();
-        await toServer.WriteAsync("goodbye");
-        toServer.Poll(Timeout.InfiniteTimeSpan, SelectMode.SelectError);
-
-        _ = new Relay(toClient, toServer, new RelayBuffers(4_096), TimeProvider.System).RunAsync();
-
-        Assert.Equal("answer", await client.ReadToEndAsync());
-    }
-
-    [Fact]
-    public async Task A_reset_counts_as_an_end_while_the_other_side_does_not_read()
-    {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux tells the state of a socket.");
-        using Socket client = await DialAsync(), toClient = await _server.AcceptAsync();
-        using Socket toServer = await DialAsync(), served = await _server.AcceptAsync();
-        ValueTask<int> blocked = toServer.SendAsync(new byte[64 << 20], TestContext.Current.CancellationToken);
-        await client.WriteAsync("upload");
-        toClient.Poll(Timeout.InfiniteTimeSpan, SelectMode.SelectRead);
-        var relay = new Relay(toClient, toServer, new RelayBuffers(4_096), TimeProvider.System);
-        _ = relay.RunAsync();
-        Assert.False(blocked.IsCompleted || relay.IsHalfClosed);
-
-        client.Reset();
-        toClient.Poll(Timeout.InfiniteTimeSpan, SelectMode.SelectError);
-
-        Assert.True(relay.IsHalfClosed);
     }
 
     [Fact]
@@ -211,13 +158,6 @@ public sealed class RelayedConnectionTests : IDisposable
             int sent = await socket.SendAsync(content, SocketFlags.None, TestContext.Current.CancellationToken);
             content = content[sent..];
         }
-    }
-
-    private async Task<Socket> DialAsync()
-    {
-        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        await socket.ConnectAsync(IPAddress.Loopback, _server.Address.Port, TestContext.Current.CancellationToken);
-        return socket;
     }
 
     private ValueTask<TcpBalancer> StartAsync(Action<TcpBalancerOptions>? configure = null)

@@ -104,6 +104,18 @@ public sealed class LoadToolTests
         Assert.Contains(run.Lines, one => one.StartsWith(line, StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task A_herd_that_is_not_done_in_time_fails()
+    {
+        TestScale.SkipIfQuick();
+        SampleRun run = await SampleRun.OfBenchmarkAsync(
+            Tool, TestContext.Current.CancellationToken,
+            "herd", "--only", "lock", "--clients", "50", "--seconds", "0.001");
+
+        Assert.Equal((1, ""), (run.ExitCode, run.Errors));
+        Assert.Contains(run.Lines, line => line.EndsWith("The time is over.", StringComparison.Ordinal));
+    }
+
     [Theory]
     [InlineData("pool", "pool: per second: ours in memory ")]
     [InlineData("pool-packing", "pool-packing: requests placed, ‰: pool ")]

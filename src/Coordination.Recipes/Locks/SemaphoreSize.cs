@@ -67,6 +67,7 @@ internal sealed partial class SemaphoreSize(ICoordinationClient client, ZPath pa
             while (true)
             {
                 ZNode? znode = await client.TryGetAsync(path, options: null, cancellationToken).ConfigureAwait(false);
+                mayBeDone &= znode is not null; // A number goes with its znode.
                 if (znode is null)
                     await ContainerParent.EnsureAsync(client, path, cancellationToken).ConfigureAwait(false);
                 else if (await TrySetAsync(permits, AnyVersion, cancellationToken).ConfigureAwait(false) is { } version

@@ -105,7 +105,8 @@ internal sealed partial class KnownServices : IAsyncDisposable, IDisposable
         await foreach (WatchEvent _ in _client.WatchAsync(_directory.Path, WakingWatch.Options, _stop.Token)
             .ConfigureAwait(false))
         {
-            KeyValuePair<string, ServiceView>[] before = _seen.ToArray(); // A later view may be newer than the names.
+            // Views noted during the read may be newer than the names, so they stay.
+            KeyValuePair<string, ServiceView>[] before = _seen.ToArray();
             IReadOnlyList<string> names = await _directory.GetNamesAsync(_stop.Token).ConfigureAwait(false);
             _names.Set(new ServiceNameList(names));
             foreach (KeyValuePair<string, ServiceView> gone in before.ExceptBy(names, static seen => seen.Key))

@@ -78,7 +78,7 @@ public sealed class DistributedQueue
     /// <summary>Puts several items in their order, all of them or none; waits while there is no room for all.</summary>
     /// <remarks>
     /// A waiting call reserves room for one item. So smaller puts pass it for as long as they keep the queue too full.
-    /// Otherwise a worker that puts an item while it holds another one could wait for this call, and the call for it.
+    /// If it reserved all its room, it could deadlock with a worker that puts an item while it holds another.
     /// </remarks>
     /// <param name="items">The data of the items: from 1 to <see cref="QueueOptions.Capacity"/> items. Together they
     /// must fit into one request, 1 MiB by default.</param>

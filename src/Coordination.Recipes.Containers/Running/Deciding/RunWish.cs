@@ -23,6 +23,6 @@ internal sealed record RunWish
     /// </summary>
     public string Fingerprint { get; init; } = "";
 
-    /// <summary>Stands for the work. While it stays the same, a job that has ended does not run again.</summary>
+    /// <summary>Stands for the work. A change of the request that keeps it does not repeat a finished job.</summary>
     public string Work => $"{Since.Value}-{Fingerprint}-{Request?.Restart}";
 }

@@ -38,7 +38,6 @@ public sealed class OpenAttemptTests
         Assert.True(_world.Finish(inDoubt));
     }
 
-    // As if all threads of a process were blocked: it learns of nothing, and its heartbeats go on.
     [Fact]
     public void A_completion_that_takes_effect_between_two_looks_is_reported()
     {

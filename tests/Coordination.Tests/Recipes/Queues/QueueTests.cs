@@ -287,6 +287,7 @@ public sealed class QueueTests
         Assert.Throws<ArgumentException>(() => _world.Finish(client.Queue(Path).PutManyAsync([])));
     }
 
+    // As if all threads of a process were blocked: it learns of nothing, and its heartbeats go on.
     private Task[] Stick(Func<DistributedQueue, Task> wait, QueueOptions? options = null)
     {
         var transport = new ObstructedTransport(_world.Ensemble.Transport);

@@ -28,7 +28,9 @@ public sealed class ConnectionEventTests : CommandTests
     public async Task It_ends_with_its_session_where_it_is_to_have_one_only()
     {
         TestScale.SkipIfQuick();
-        Process contender = StartLock("--once");
+
+        // Its only session must outlast its start on a busy machine.
+        Process contender = Start("lock", "--path", "/held", "--session-ms", "15000", "--once");
         await EventAsync(contender, "acquired");
 
         Server.Proxy.Cut();

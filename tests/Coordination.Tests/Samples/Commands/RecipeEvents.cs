@@ -80,7 +80,11 @@ internal static class RecipeEvents
     public static async Task<JsonElement> AnyEventAsync(Process process)
     {
         string? line = await PatientlyAsync(late => process.StandardOutput.ReadLineAsync(late).AsTask());
-        return Parse(line ?? throw new EndOfStreamException()).Single();
+        if (line is not null)
+            return Parse(line).Single();
+        await ExitAsync(process);
+        string errors = await PatientlyAsync(process.StandardError.ReadToEndAsync);
+        throw new EndOfStreamException($"The process has ended with exit code {process.ExitCode}. {errors}");
     }
 
     /// <summary>All that it tells from now on, until it has ended.</summary>

@@ -2,6 +2,7 @@ import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.Queue;
@@ -16,6 +17,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.cache.CuratorCache;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.recipes.locks.StandardLockInternalsDriver;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.RetryForever;
 import org.apache.curator.utils.ZKPaths;
@@ -49,6 +51,36 @@ public final class CuratorFaults {
 
     private interface Step {
         void run() throws Exception;
+    }
+
+    /**
+     * Curator's protected create returns null if it loses its connection twice, also on Apache ZooKeeper. Its search
+     * for the znode after the first loss marks the retry loop of the create as complete (ThreadLocalRetryLoop). The
+     * second attempt may have created the znode, which then blocks the lock for all.
+     */
+    private static final class RepeatingDriver extends StandardLockInternalsDriver {
+        @Override
+        public String createsTheLock(CuratorFramework client, String path, byte[] data) throws Exception {
+            String own = null;
+            while (own == null) {
+                own = super.createsTheLock(client, path, data);
+                if (own == null) {
+                    own = findOwn(client, ZKPaths.getPathAndNode(path).getPath());
+                }
+            }
+            return own;
+        }
+
+        private static String findOwn(CuratorFramework client, String lock) throws Exception {
+            long session = client.getZookeeperClient().getZooKeeper().getSessionId();
+            for (String name : client.getChildren().forPath(lock)) {
+                Stat stat = client.checkExists().forPath(lock + "/" + name);
+                if (stat != null && stat.getEphemeralOwner() == session) {
+                    return lock + "/" + name;
+                }
+            }
+            return null;
+        }
     }
 
     public static void main(String[] args) throws Exception {
@@ -86,7 +118,7 @@ public final class CuratorFaults {
         cache = CuratorCache.build(client, "/curator/members");
         cache.listenable().addListener((type, before, after) -> changes.release());
         cache.start();
-        InterProcessMutex lock = new InterProcessMutex(client, "/curator/lock");
+        InterProcessMutex lock = new InterProcessMutex(client, "/curator/lock", new RepeatingDriver());
         repeat(() -> createUnder(lock));
         repeat(this::setAndGet);
     }
@@ -104,7 +136,7 @@ public final class CuratorFaults {
                     step.run();
                 } while (!over.await(20, TimeUnit.MILLISECONDS));
             } catch (Exception error) {
-                faults.add(error);
+                faults.add(error + " at " + Arrays.toString(error.getStackTrace()));
             }
         });
         threads.add(thread);

@@ -81,58 +81,43 @@ public sealed class DistributedBarrier
 
     // Closing twice is closing. If another process closes the barrier between two openings, it was open in between.
     private async ValueTask RepeatAsync(
-        Func<CancellationToken, ValueTask<bool>> attempt, CancellationToken cancellationToken)
+        Func<CancellationToken, ValueTask<bool>> write, CancellationToken cancellationToken) =>
+        await RepeatedCall.WriteDespiteFailuresAsync(_client, write, PassingRefusal.IsOfLook, cancellationToken)
+            .ConfigureAwait(false);
+
+    /// <summary>False if the barrier is closed already.</summary>
+    private async ValueTask<bool> TryCloseAsync(CancellationToken cancellationToken)
     {
-        bool mayBeDone = false;
         while (true)
         {
             try
             {
-                if (await RepeatedCall.WhileRefusedAsync(_client, attempt, cancellationToken).ConfigureAwait(false))
-                    return;
+                await _client.CreateAsync(Path, cancellationToken: cancellationToken).ConfigureAwait(false);
+                return true;
             }
-            catch (RequestRejectedException late) when (mayBeDone)
+            catch (RequestRejectedException closed) when (closed.Code == ErrorCode.NodeExists)
             {
-                throw LateRefusal.Of(late);
+                return false;
             }
-            catch (Exception unknown) when (unknown is OutcomeUnknownException or SessionExpiredException)
+            catch (RequestRejectedException missing) when (missing.Code == ErrorCode.NoNode)
             {
-                mayBeDone |= unknown is not SessionExpiredException { MayHaveHappened: false };
-                await PassingRefusal.PassFailureAsync(_client, unknown, cancellationToken).ConfigureAwait(false);
+                await ContainerParent.EnsureAsync(_client, Path.Parent, cancellationToken).ConfigureAwait(false);
             }
         }
     }
 
-    private async ValueTask<bool> TryCloseAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            await _client.CreateAsync(Path, cancellationToken: cancellationToken).ConfigureAwait(false);
-            return true;
-        }
-        catch (RequestRejectedException closed) when (closed.Code == ErrorCode.NodeExists)
-        {
-            return true;
-        }
-        catch (RequestRejectedException missing) when (missing.Code == ErrorCode.NoNode)
-        {
-            await ContainerParent.EnsureAsync(_client, Path.Parent, cancellationToken).ConfigureAwait(false);
-            return false;
-        }
-    }
-
+    /// <summary>False if the barrier is open already.</summary>
     private async ValueTask<bool> TryOpenAsync(CancellationToken cancellationToken)
     {
         try
         {
             await _client.DeleteAsync(Path, cancellationToken: cancellationToken).ConfigureAwait(false);
+            return true;
         }
         catch (RequestRejectedException open) when (open.Code == ErrorCode.NoNode)
         {
-            // It is open already.
+            return false;
         }
-
-        return true;
     }
 
     private static bool IsPassed(Zxid? closed, Zxid? now)

@@ -67,32 +67,48 @@ internal static class RepeatedCall
     }
 
     /// <summary>Repeats a write until there is an answer. Throws a refusal only if nothing was written.</summary>
-    /// <exception cref="OutcomeUnknownException">An answer was lost, and a later attempt was refused.</exception>
-    public static async ValueTask<T> WriteAsync<T>(
+    /// <exception cref="OutcomeUnknownException">The server has answered that it failed. Or an answer was lost, and a
+    /// later attempt was refused.</exception>
+    public static ValueTask<T> WriteAsync<T>(
         ICoordinationClient client, Func<CancellationToken, ValueTask<T>> write,
-        Func<RequestRejectedException, bool> passes, CancellationToken cancellationToken)
+        Func<RequestRejectedException, bool> passes, CancellationToken cancellationToken) =>
+        RepeatWriteAsync(client, write, passes, outlastsFailures: false, cancellationToken);
+
+    /// <summary>As <see cref="WriteAsync"/>, but also repeats the write, after a pause, if the server fails.</summary>
+    /// <exception cref="OutcomeUnknownException">An attempt may have happened, and a later one was refused.</exception>
+    public static ValueTask<T> WriteDespiteFailuresAsync<T>(
+        ICoordinationClient client, Func<CancellationToken, ValueTask<T>> write,
+        Func<RequestRejectedException, bool> passes, CancellationToken cancellationToken) =>
+        RepeatWriteAsync(client, write, passes, outlastsFailures: true, cancellationToken);
+
+    private static async ValueTask<T> RepeatWriteAsync<T>(
+        ICoordinationClient client, Func<CancellationToken, ValueTask<T>> write,
+        Func<RequestRejectedException, bool> passes, bool outlastsFailures, CancellationToken cancellationToken)
     {
         bool mayBeDone = false;
-        try
+        while (true)
         {
-            return await UntilAnsweredAsync(client, AttemptAsync, passes, cancellationToken).ConfigureAwait(false);
-        }
-        catch (RequestRejectedException late) when (mayBeDone)
-        {
-            throw LateRefusal.Of(late);
-        }
-
-        async ValueTask<T> AttemptAsync(CancellationToken token)
-        {
+            cancellationToken.ThrowIfCancellationRequested();
             try
             {
-                return await write(token).ConfigureAwait(false);
+                return await write(cancellationToken).ConfigureAwait(false);
             }
-            catch (Exception lost) when (
-                lost is OutcomeUnknownException or SessionExpiredException { MayHaveHappened: true })
+            catch (RequestRejectedException refused) when (passes(refused))
+            {
+                await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
+            }
+            catch (RequestRejectedException late) when (mayBeDone)
+            {
+                throw LateRefusal.Of(late);
+            }
+            catch (OutcomeUnknownException unknown) when (outlastsFailures || unknown.Code == ErrorCode.ConnectionLoss)
             {
                 mayBeDone = true;
-                throw;
+                await PassingRefusal.PassFailureAsync(client, unknown, cancellationToken).ConfigureAwait(false);
+            }
+            catch (SessionExpiredException lost)
+            {
+                mayBeDone |= lost.MayHaveHappened;
             }
         }
     }

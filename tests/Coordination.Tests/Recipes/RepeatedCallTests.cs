@@ -58,6 +58,24 @@ public sealed class RepeatedCallTests
         Assert.Equal(1, _callCount);
     }
 
+    [Fact]
+    public void A_write_outlasts_the_failure_of_a_server_only_if_its_caller_asks_for_that()
+    {
+        CancellationToken token = TestContext.Current.CancellationToken;
+        ValueTask<int> plain = RepeatedCall.WriteAsync(
+            _client, _ => FailOnceAsync(ErrorCode.SystemError), PassingRefusal.Is, token);
+        Assert.IsType<OutcomeUnknownException>(_world.Fails(new ValueTask(plain.AsTask())));
+        _callCount = 0;
+
+        ValueTask<int> patient = RepeatedCall.WriteDespiteFailuresAsync(
+            _client, _ => FailOnceAsync(ErrorCode.SystemError), PassingRefusal.Is, token);
+        _world.Clock.RunPosted();
+        Assert.Equal(1, _callCount);
+        _world.Clock.PassMs(500);
+
+        Assert.Equal(2, _world.Finish(patient));
+    }
+
     private ValueTask<int> FailOnceAsync(ErrorCode failure) =>
         ++_callCount == 1 ? throw CoordinationException.For(failure) : new ValueTask<int>(_callCount);
 }

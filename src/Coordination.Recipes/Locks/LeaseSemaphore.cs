@@ -55,6 +55,10 @@ public sealed class LeaseSemaphore
     /// Changes the number of permits for all processes. New permits are granted at once. If there are fewer, holders
     /// keep theirs until they dispose them. Processes that asked for another number follow the change.
     /// </summary>
+    /// <remarks>
+    /// The number belongs to no session. The write is repeated until it is known to be done, also in the next session,
+    /// and so may undo what another process did in between.
+    /// </remarks>
     /// <exception cref="OutcomeUnknownException">An answer was lost, and the next attempt was refused.</exception>
     public ValueTask ResizeAsync(int permits, CancellationToken cancellationToken = default)
     {

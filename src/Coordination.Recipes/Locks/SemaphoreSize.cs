@@ -42,7 +42,7 @@ internal sealed partial class SemaphoreSize(ICoordinationClient client, ZPath pa
         int own = Volatile.Read(ref _permits);
         if (Read(znode) is not { } agreed)
         {
-            await TrySetAsync(own, znode.Stat.Version, cancellationToken).ConfigureAwait(false);
+            await ProposeAsync(own, znode.Stat.Version, cancellationToken).ConfigureAwait(false);
             return null;
         }
 
@@ -61,28 +61,26 @@ internal sealed partial class SemaphoreSize(ICoordinationClient client, ZPath pa
 
     public async ValueTask ChangeAsync(int permits, CancellationToken cancellationToken)
     {
-        bool mayBeDone = false;
-        try
-        {
-            while (true)
-            {
-                ZNode? znode = await client.TryGetAsync(path, options: null, cancellationToken).ConfigureAwait(false);
-                mayBeDone &= znode is not null; // A number goes with its znode.
-                if (znode is null)
-                    await ContainerParent.EnsureAsync(client, path, cancellationToken).ConfigureAwait(false);
-                else if (await TrySetAsync(permits, AnyVersion, cancellationToken).ConfigureAwait(false) is { } version
-                    && (znode.Value.Data.IsEmpty || version > FirstVersion))
-                    break; // If a person created the znode with a number, it is written twice. So the version tells.
-                else
-                    mayBeDone = true;
-            }
-        }
-        catch (RequestRejectedException late) when (mayBeDone)
-        {
-            throw LateRefusal.Of(late);
-        }
-
+        // If a person created the znode with a number, it is written twice. So the version tells.
+        bool showsChange = await WriteAsync().ConfigureAwait(false);
+        while (!showsChange)
+            showsChange = await LateRefusal.GuardAsync(WriteAsync()).ConfigureAwait(false);
         Volatile.Write(ref _permits, permits);
+
+        ValueTask<bool> WriteAsync() => RepeatedCall.WriteDespiteFailuresAsync(
+            client, token => ReplaceAsync(permits, token), PassingRefusal.IsOfLook, cancellationToken);
+    }
+
+    /// <summary>Writes the number over any other. False if the version does not show yet that it has changed.</summary>
+    private async ValueTask<bool> ReplaceAsync(int permits, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            if (await client.TryGetAsync(path, options: null, cancellationToken).ConfigureAwait(false) is not { } znode)
+                await ContainerParent.EnsureAsync(client, path, cancellationToken).ConfigureAwait(false);
+            else if (await TrySetAsync(permits, AnyVersion, cancellationToken).ConfigureAwait(false) is { } version)
+                return znode.Data.IsEmpty || version > FirstVersion;
+        }
     }
 
     /// <summary>
@@ -93,7 +91,7 @@ internal sealed partial class SemaphoreSize(ICoordinationClient client, ZPath pa
     {
         try
         {
-            await TrySetAsync(permits, version: 0, cancellationToken).ConfigureAwait(false);
+            await ProposeAsync(permits, version: 0, cancellationToken).ConfigureAwait(false);
             return true;
         }
         catch (RequestRejectedException refused) when (refused.Code is ErrorCode.NoAuth or ErrorCode.QuotaExceeded)
@@ -103,10 +101,20 @@ internal sealed partial class SemaphoreSize(ICoordinationClient client, ZPath pa
         }
     }
 
-    /// <summary>
-    /// Writes the number and returns the new version. Null if the znode has changed or the outcome is unknown, so that
-    /// another look is needed.
-    /// </summary>
+    /// <summary>Writes the number over a version. The next look tells whether that has happened.</summary>
+    private async ValueTask ProposeAsync(int permits, int version, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await TrySetAsync(permits, version, cancellationToken).ConfigureAwait(false);
+        }
+        catch (OutcomeUnknownException unknown)
+        {
+            await PassingRefusal.PassFailureAsync(client, unknown, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Writes the number and returns the new version. Null if the znode has changed or gone.</summary>
     private async ValueTask<int?> TrySetAsync(int permits, int version, CancellationToken cancellationToken)
     {
         byte[] data = Encoding.UTF8.GetBytes(permits.ToString(CultureInfo.InvariantCulture));
@@ -118,11 +126,6 @@ internal sealed partial class SemaphoreSize(ICoordinationClient client, ZPath pa
         }
         catch (RequestRejectedException changed) when (changed.Code is ErrorCode.BadVersion or ErrorCode.NoNode)
         {
-            return null;
-        }
-        catch (OutcomeUnknownException unknown)
-        {
-            await PassingRefusal.PassFailureAsync(client, unknown, cancellationToken).ConfigureAwait(false);
             return null;
         }
     }

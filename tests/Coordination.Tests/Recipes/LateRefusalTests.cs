@@ -100,6 +100,38 @@ public sealed class LateRefusalTests
         () => _client.Semaphore("/s", 1).ResizeAsync(2).AsTask(), static request => request is SetDataRequest, false);
 
     [Fact]
+    public void The_new_size_of_a_semaphore_is_unknown_if_only_its_second_write_is_refused()
+    {
+        _world.Finish(_client.CreateAsync("/s", "1"u8.ToArray()));
+        int count = 0;
+        _server.Refuses = request => request is SetDataRequest && ++count > 1 ? ErrorCode.NoAuth : null;
+
+        Assert.IsType<OutcomeUnknownException>(_world.Fails(_client.Semaphore("/s", 1).ResizeAsync(2)));
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public void The_resize_of_a_semaphore_outlasts_a_session_that_ends_after_a_lost_answer(bool mayWrite)
+    {
+        _server.LosesAnswer = static request => request is SetDataRequest;
+        ValueTask resizing = _client.Semaphore("/s", 1).ResizeAsync(2);
+        _world.Clock.RunPosted();
+        (_server.LosesAnswer, _server.Holds) = (null, IsRead);
+        _link.Break();
+        Reconnect();
+        Assert.False(resizing.IsCompleted);
+
+        _server.Holds = null;
+        _server.Refuses = request => IsWrite(request) && !mayWrite ? ErrorCode.NoAuth : null;
+        _world.Finish(_world.Connect(options => options.Resume = _client.Session.Ticket).DisposeAsync());
+        Reconnect();
+
+        if (mayWrite)
+            _world.Finish(resizing);
+        else
+            Assert.IsType<OutcomeUnknownException>(_world.Fails(resizing));
+    }
+
+    [Fact]
     public void The_removal_of_a_tenant_is_unknown()
     {
         ResourcePool pool = _client.ResourcePool("/pool");

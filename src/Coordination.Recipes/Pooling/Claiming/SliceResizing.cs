@@ -26,30 +26,31 @@ internal sealed class SliceResizing(
         try
         {
             Zxid? before = slice.Entry?.ChangedAt;
-            for (int attempt = 1; slice is { IsHeld: true, Entry: { } entry }; attempt++)
+            for (int attempt = 1; attempt <= PoolClaims.MostAttempts; attempt++)
             {
+                if (slice is not { IsHeld: true, Entry: { } entry })
+                    throw NotHeld(slice);
                 ClaimRefusal refusal = entry.Held.Covers(amounts)
                     ? await ShrinkAsync(slice, entry, amounts, cancellationToken).ConfigureAwait(false)
                     : await GrowAsync(slice, entry, amounts, attempt, cancellationToken).ConfigureAwait(false);
                 if (refusal != ClaimRefusal.Conflict)
                     return refusal;
-                if (attempt < PoolClaims.MostAttempts)
-                    continue;
-
-                // The answer to the last write may have been lost. The slice was read again then.
-                if (slice.Entry is { Record.Ask: not null })
-                    await WithdrawSurelyAsync(slice, cancellationToken).ConfigureAwait(false);
-                return slice is { IsHeld: true, Entry: { } now } && now.ChangedAt != before && now.Held == amounts
-                    ? ClaimRefusal.None : refusal;
             }
 
-            throw new InvalidOperationException($"The slice '{PoolPaths.IdOf(slice.Path)}' is not held any more.");
+            // The answer to the last write may have been lost. The slice was read again then.
+            if (slice.Entry is { Record.Ask: not null })
+                await WithdrawSurelyAsync(slice, cancellationToken).ConfigureAwait(false);
+            return slice is { IsHeld: true, Entry: { } now } && now.ChangedAt != before && now.Held == amounts
+                ? ClaimRefusal.None : ClaimRefusal.Conflict;
         }
         finally
         {
             slice.Changes.Leave();
         }
     }
+
+    private static InvalidOperationException NotHeld(OwnSlice slice) =>
+        new($"The slice '{PoolPaths.IdOf(slice.Path)}' is not held any more.");
 
     // It is written even if it has this size already: an earlier change that was given up may still be on its way.
     private async ValueTask<ClaimRefusal> ShrinkAsync(

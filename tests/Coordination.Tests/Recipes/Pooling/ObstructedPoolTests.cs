@@ -80,6 +80,34 @@ public sealed class ObstructedPoolTests : PoolFixture
         Assert.Equal((ClaimRefusal.None, 2), (World.Finish(resizing), Report().Used.CpuMillis));
     }
 
+    [Fact]
+    public void A_slice_does_not_grow_later_if_the_answer_to_its_last_attempt_is_lost()
+    {
+        Offer("h", 8);
+        var options = new PoolOptions { UsesAllocator = true };
+        var allocator = new ObstructedTransport(World.Ensemble.Transport);
+        TryClaim(World.ConnectOver(allocator).ResourcePool(Path, options), BuiltPool.Request("a", 1));
+        var server = new ObstructedTransport(World.Ensemble.Transport);
+        var link = new BreakableTransport(server, isReplayed: false);
+        Slice slice = Assert.IsType<Slice>(
+            TryClaim(World.ConnectOver(link).ResourcePool(Path, options), BuiltPool.Request("a", 2)).Slice);
+        allocator.Refuses = static request => request is MultiRequest ? ErrorCode.ThrottledOp : null;
+        int left = PoolClaims.MostAttempts;
+        server.LosesAnswer = request => request is SetDataRequest && --left == 0;
+        server.Refuses = request => request is SetDataRequest && left > 0 ? ErrorCode.ThrottledOp : null;
+
+        ValueTask<ClaimRefusal> resizing = slice.ResizeAsync(BuiltPool.Cpu(4));
+        while (left > 0 && !resizing.IsCompleted)
+            Pass();
+        link.Break();
+        Pass();
+        Assert.Equal(ClaimRefusal.Conflict, World.Finish(resizing));
+        allocator.Refuses = null;
+        PassSeconds(2);
+
+        Assert.Equal((2, 1 + 2), (slice.Resources.CpuMillis, Report().Used.CpuMillis));
+    }
+
     [Theory, InlineData(2), InlineData(4)]
     public void A_resize_ends_if_the_server_stays_busy(int cpu)
     {

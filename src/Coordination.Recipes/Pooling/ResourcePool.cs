@@ -164,6 +164,7 @@ public sealed class ResourcePool : IAsyncDisposable
     /// </summary>
     /// <returns>The slice; null if there is none, or it is not kept.</returns>
     /// <exception cref="ArgumentException">The text is no id of a slice.</exception>
+    /// <exception cref="OutcomeUnknownException">A step was refused, but the change may have happened.</exception>
     public async ValueTask<Slice?> TakeOverAsync(string sliceId, CancellationToken cancellationToken = default)
     {
         OwnSlice? own = await _claims.TakeOverAsync(_paths.SliceOf(sliceId), cancellationToken).ConfigureAwait(false);

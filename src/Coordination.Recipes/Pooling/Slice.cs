@@ -84,6 +84,7 @@ public sealed class Slice : ILease, IGuardingLease
     /// <exception cref="ArgumentException">An amount is out of range.</exception>
     /// <exception cref="InvalidOperationException">The slice is not held any more.</exception>
     /// <exception cref="SessionExpiredException">The session is gone, and the slice with it.</exception>
+    /// <exception cref="OutcomeUnknownException">A step was refused, but the change may have happened.</exception>
     public async ValueTask<ClaimRefusal> ResizeAsync(
         PoolResources resources, CancellationToken cancellationToken = default)
     {

@@ -1,3 +1,4 @@
+using Coordination.Recipes.Internal;
 using Coordination.Recipes.Pooling.Accounts;
 using Coordination.Recipes.Pooling.Choosing;
 using Coordination.Recipes.Pooling.Records;
@@ -38,6 +39,13 @@ internal sealed class DirectClaim(
 
     /// <summary>How often another process was quicker.</summary>
     public int Misses { get; private set; }
+
+    /// <summary>Whether a transaction that grants the claim may have been committed.</summary>
+    public bool MayBeGranted { get; set; }
+
+    /// <summary>Ends the claim by an error. Its caller deletes a new slice, but cannot take a new size back.</summary>
+    public void Fail(Exception why) => Answer.TrySetException(
+        MayBeGranted && !isNew && why is RequestRejectedException late ? LateRefusal.Of(late) : why);
 
     /// <summary>The claim was not decided. True if it is to be given up.</summary>
     /// <param name="isOvertaken">Whether another process was quicker. Else others were changing the pool.</param>

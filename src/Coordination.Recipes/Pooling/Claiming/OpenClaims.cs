@@ -65,6 +65,9 @@ internal sealed class OpenClaims(ICoordinationClient client, Action<ZPath> relea
     public void Grant(SliceEntry slice, ICoordinationSession session) =>
         Answer(_claims[slice.Path], ClaimRefusal.None, slice, session);
 
+    /// <summary>The outcome of the transaction that grants a claim is unknown.</summary>
+    public void Doubt(ZPath path) => _claims[path].MayBeGranted = true;
+
     public void Refuse(ZPath path, ClaimRefusal refusal) =>
         Answer(_claims[path], refusal, slice: null, client.Session);
 
@@ -84,13 +87,13 @@ internal sealed class OpenClaims(ICoordinationClient client, Action<ZPath> relea
     public void Fail(ZPath path, Exception why)
     {
         if (_claims.Remove(path, out DirectClaim? claim))
-            claim.Answer.TrySetException(why);
+            claim.Fail(why);
     }
 
     public void Fail(Exception why)
     {
         foreach (DirectClaim claim in _claims.Values)
-            claim.Answer.TrySetException(why);
+            claim.Fail(why);
         _claims.Clear();
     }
 

@@ -49,13 +49,20 @@ internal sealed class PoolClaims(
     }
 
     /// <summary>Takes over a slice that was kept; null if there is none.</summary>
-    public async ValueTask<OwnSlice?> TakeOverAsync(ZPath path, CancellationToken cancellationToken)
+    /// <remarks>After a lost answer the slice is read and written again. A second write does no harm.</remarks>
+    public ValueTask<OwnSlice?> TakeOverAsync(ZPath path, CancellationToken cancellationToken) =>
+        RepeatedCall.WriteDespiteFailuresAsync(
+            client, token => TryTakeOverAsync(path, token), PassingRefusal.Is, cancellationToken);
+
+    /// <inheritdoc cref="SliceKeeper.ProveAsync" />
+    public ValueTask<LateVersion> ProveAsync(OwnSlice slice, CancellationToken cancellationToken) =>
+        _keeper.ProveAsync(slice, cancellationToken);
+
+    private async ValueTask<OwnSlice?> TryTakeOverAsync(ZPath path, CancellationToken cancellationToken)
     {
         while (true)
         {
-            ZNode? found = await RepeatedCall.UntilAnsweredAsync(
-                client, token => client.TryGetAsync(path, options: null, token), PassingRefusal.Is, cancellationToken)
-                .ConfigureAwait(false);
+            ZNode? found = await client.TryGetAsync(path, options: null, cancellationToken).ConfigureAwait(false);
             SliceEntry? entry = found is { } znode ? SliceEntry.Read(znode) : null;
             if (entry?.Record is not { Host: not null, KeepMs: not null })
                 return null;
@@ -80,22 +87,12 @@ internal sealed class PoolClaims(
 
                 own.Forget(path, keeper); // A third process has taken it over.
             }
-            catch (RequestRejectedException busy) when (PassingRefusal.Is(busy))
+            catch (RequestRejectedException overtaken) when (overtaken.Code is ErrorCode.BadVersion or ErrorCode.NoNode)
             {
-                await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
-            }
-            catch (Exception doubt) when (doubt is OutcomeUnknownException or SessionExpiredException
-                or RequestRejectedException { Code: ErrorCode.BadVersion or ErrorCode.NoNode })
-            {
-                // The next look shows whose it is. A second write by this process does no harm.
-                await PassingRefusal.PassFailureAsync(client, doubt, cancellationToken).ConfigureAwait(false);
+                // The next look shows whose it is.
             }
         }
     }
-
-    /// <inheritdoc cref="SliceKeeper.ProveAsync" />
-    public ValueTask<LateVersion> ProveAsync(OwnSlice slice, CancellationToken cancellationToken) =>
-        _keeper.ProveAsync(slice, cancellationToken);
 
     private async ValueTask<(ClaimRefusal Refusal, int Misses)> TryClaimAsync(
         OwnSlice slice, SliceRequest request, bool waits, CancellationToken cancellationToken)

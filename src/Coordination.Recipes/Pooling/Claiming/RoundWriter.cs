@@ -67,6 +67,8 @@ internal sealed class RoundWriter(
         }
 
         round.Undo();
+        foreach (Allotment doubtful in round.Written.Where(static one => one.Wish.IsDirect))
+            claims.Doubt(doubtful.Wish.Path);
         await ReadAgainAsync(follower, round).ConfigureAwait(false);
         return false;
     }

@@ -25,6 +25,7 @@ internal sealed class SliceResizing(
         await slice.Changes.EnterAsync(cancellationToken).ConfigureAwait(false);
         try
         {
+            slice.MayBeResized = false;
             Zxid? before = slice.Entry?.ChangedAt;
             for (int attempt = 1; attempt <= PoolClaims.MostAttempts; attempt++)
             {
@@ -42,6 +43,10 @@ internal sealed class SliceResizing(
                 await WithdrawSurelyAsync(slice, cancellationToken).ConfigureAwait(false);
             return slice is { IsHeld: true, Entry: { } now } && now.ChangedAt != before && now.Held == amounts
                 ? ClaimRefusal.None : ClaimRefusal.Conflict;
+        }
+        catch (RequestRejectedException late) when (slice.MayBeResized)
+        {
+            throw LateRefusal.Of(late);
         }
         finally
         {
@@ -168,6 +173,7 @@ internal sealed class SliceResizing(
             Stat stat = await client.SetAsync(
                 slice.Path, PoolCodec.Write(record), entry.Version, options: null, cancellationToken)
                 .ConfigureAwait(false);
+            slice.MayBeResized = true; // An allocator may answer a question at any time.
             SliceEntry after = entry.With(record);
             after.Wrote(stat.Mzxid, stat.Version);
             slice.Take(after);
@@ -182,6 +188,7 @@ internal sealed class SliceResizing(
             or RequestRejectedException { Code: ErrorCode.BadVersion or ErrorCode.NoNode }
             || (doubt is SessionExpiredException && slice.Keeper is not null))
         {
+            slice.MayBeResized |= doubt is OutcomeUnknownException or SessionExpiredException { MayHaveHappened: true };
             await PassingRefusal.PassFailureAsync(client, doubt, cancellationToken).ConfigureAwait(false);
             await ReadAsync(slice, cancellationToken).ConfigureAwait(false);
             return false;

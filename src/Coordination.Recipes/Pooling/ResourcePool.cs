@@ -24,6 +24,9 @@ namespace Coordination.Recipes.Pooling;
 /// </remarks>
 public sealed class ResourcePool : IAsyncDisposable
 {
+    private const string WhyClaimsWait = "no host that fits has enough room, or the tenant has its whole quota, or "
+        + "the allocator lacks a right and logs which one";
+
     private readonly ICoordinationClient _client;
     private readonly ILogger _logger;
     private readonly PoolPaths _paths;
@@ -42,7 +45,7 @@ public sealed class ResourcePool : IAsyncDisposable
         _desk = new PoolDesk(client, _paths, _own.Abandon, _logger);
         _candidate = new AllocatorCandidate(client, _paths, _desk, _own, options.LoggerFactory);
         var route = new ClaimRoute(client.TimeProvider, options.UsesAllocator);
-        _claims = new PoolClaims(client, _own, _desk, _candidate, route);
+        _claims = new PoolClaims(client, _paths, _own, _desk, _candidate, route);
         _resizing = new SliceResizing(client, _own, _desk, _candidate, route);
     }
 
@@ -142,7 +145,9 @@ public sealed class ResourcePool : IAsyncDisposable
     /// <param name="cancellationToken">Gives the claim up. Nothing is left behind.</param>
     /// <exception cref="ArgumentException">A value is out of range.</exception>
     /// <exception cref="InvalidOperationException">There is no such tenant.</exception>
-    /// <exception cref="RequestRejectedException">The client has no right to use the pool.</exception>
+    /// <exception cref="RequestRejectedException">
+    /// The client has no right to use the pool, or the allocator has no right to write the tenant.
+    /// </exception>
     public async ValueTask<Slice> ClaimAsync(SliceRequest request, CancellationToken cancellationToken = default)
     {
         ClaimResult result = await ClaimAsync(request, waits: true, cancellationToken).ConfigureAwait(false);
@@ -241,9 +246,7 @@ public sealed class ResourcePool : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(request);
         request.Validate();
-        using IDisposable? waiting = waits
-            ? ReportWait("a slice", static () => "no host that fits has enough room, or the tenant has its whole quota")
-            : null;
+        using IDisposable? waiting = waits ? ReportWait("a slice", static () => WhyClaimsWait) : null;
         (OwnSlice? own, ClaimRefusal refusal, int retries) =
             await _claims.ClaimAsync(request, waits, cancellationToken).ConfigureAwait(false);
         return own?.Granted is { } granted

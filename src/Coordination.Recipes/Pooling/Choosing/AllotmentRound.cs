@@ -108,7 +108,8 @@ internal sealed class AllotmentRound(PoolBook book, Zxid settled)
     {
         bool isHopeless = !wish.IsOnce && wish.Slice.Record.Host is null && wish.Ask.Preempt != true
             && wish.Ask.Tolerates is not { Count: > 0 } && wish.Wanted.Covers(refused.Wanted)
-            && Reserved?.For != wish.Path && book.FindTenant(wish.Slice.Record.Tenant) is { Exists: true };
+            && Reserved?.For != wish.Path && !wish.Slice.IsDenied
+            && book.FindTenant(wish.Slice.Record.Tenant) is { Exists: true };
         if (isHopeless)
             wish.Slice.IsTried = true;
         return isHopeless;
@@ -121,7 +122,7 @@ internal sealed class AllotmentRound(PoolBook book, Zxid settled)
     private ClaimRefusal TryGrant(Wish wish)
     {
         SliceEntry slice = wish.Slice;
-        if (book.FindTenant(slice.Record.Tenant) is not { Exists: true } tenant)
+        if (slice.IsDenied || book.FindTenant(slice.Record.Tenant) is not { Exists: true } tenant)
             return ClaimRefusal.Tenant;
         if (!IsSettled(tenant))
             return ClaimRefusal.Conflict;
@@ -212,6 +213,7 @@ internal sealed class AllotmentRound(PoolBook book, Zxid settled)
         {
             SliceRecord record = wish.Slice.Record.Copy();
             record.Refused = refusal.ToString();
+            record.Denied = wish.Slice.IsDenied ? true : null;
             Write(wish, refusal, record, place: null, tenant: null);
         }
         else

@@ -12,7 +12,8 @@ namespace Coordination.Recipes.Pooling.Claiming;
 /// decides. A claim that waits for room always stands in the tree, so that all are served in fair order.
 /// </summary>
 internal sealed class PoolClaims(
-    ICoordinationClient client, OwnSlices own, PoolDesk desk, AllocatorCandidate candidate, ClaimRoute route)
+    ICoordinationClient client, PoolPaths paths, OwnSlices own, PoolDesk desk, AllocatorCandidate candidate,
+    ClaimRoute route)
 {
     /// <summary>How long a question that is to be answered at once waits for an allocator.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
@@ -163,6 +164,12 @@ internal sealed class PoolClaims(
             SliceEntry? answered = await answer.Task.ConfigureAwait(false);
             if (answered is null || (!isKept && client.Session != session))
                 return ClaimRefusal.Conflict;
+            if (answered.Record.Denied == true)
+            {
+                throw RequestRejectedException.Because(
+                    ErrorCode.NoAuth, paths.Tenant(record.Tenant), "the allocator of the pool may not write there");
+            }
+
             if (answered.Record.Host is null)
                 return SliceQuestion.RefusalIn(answered.Record);
             return await TryHoldAsync(slice, answered, session, sentAt, cancellationToken).ConfigureAwait(false)

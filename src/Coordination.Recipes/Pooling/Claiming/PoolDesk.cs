@@ -326,9 +326,11 @@ internal sealed partial class PoolDesk : IThreadPoolWorkItem, IAsyncDisposable
             return wishes;
         bool hasFreed = book.HasFreed;
         book.HasFreed = false;
+
+        // A question that gets no answer is soon asked directly. A claim that waits is not, so it needs an answer.
         wishes.AddRange(book.Asks
             .Where(ask => !ask.IsBarred && (hasFreed || !ask.IsTried)
-                && book.FindTenant(ask.Record.Tenant) is not { IsBarred: true })
+                && (ask.Record.Ask?.Now != true || book.FindTenant(ask.Record.Tenant) is not { IsBarred: true }))
             .Select(static ask => new Wish(ask, IsDirect: false)));
         return wishes;
     }

@@ -20,7 +20,7 @@ internal sealed partial class RefusedWrites(ICoordinationClient client, OpenClai
 
     /// <summary>
     /// Puts aside what needs a znode. New slices go to other hosts. Callers of this process that need the znode get the
-    /// refusal.
+    /// refusal. If it is that of a tenant, the next round refuses the claims that wait for room too.
     /// </summary>
     /// <param name="book">The book, after the round was taken back.</param>
     /// <param name="round">The round that was refused.</param>
@@ -49,6 +49,8 @@ internal sealed partial class RefusedWrites(ICoordinationClient client, OpenClai
                 claims.Fail(wish.Path, refusal);
             else if (account is not TenantAccount && book.FindSlice(wish.Path) is { } waiting)
                 PutAside(waiting, refusal);
+            else if (!wish.IsOnce && book.FindSlice(wish.Path) is { } denied)
+                (denied.IsDenied, denied.IsTried) = (true, false);
         }
 
         return true;
@@ -97,7 +99,7 @@ internal sealed partial class RefusedWrites(ICoordinationClient client, OpenClai
 
     private void PutAside(SliceEntry waiting, RequestRejectedException refusal)
     {
-        waiting.IsBarred = true;
+        (waiting.IsBarred, waiting.IsDenied) = (true, false);
         Note(waiting.Path, refusal);
     }
 

@@ -33,6 +33,12 @@ internal sealed class SliceRecord : AmountsRecord
     /// <summary>The answer to the last question if it was refused.</summary>
     public string? Refused { get; set; }
 
+    /// <summary>
+    /// True if the claim was refused because the allocator may not write the tenant. <see cref="Refused"/> is
+    /// <c>Tenant</c> then, which also ends the claim of a version that does not know this property.
+    /// </summary>
+    public bool? Denied { get; set; }
+
     /// <summary>The ids of the slices that were ended to make room for this one.</summary>
     public IReadOnlyList<string>? Preempted { get; set; }
 

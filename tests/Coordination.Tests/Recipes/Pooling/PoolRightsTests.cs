@@ -43,6 +43,51 @@ public sealed class PoolRightsTests : PoolFixture
         Assert.NotNull(InMemoryClient.Take(other).Slice);
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public void A_waiting_claim_is_refused_if_the_allocator_may_not_write_its_tenant(bool isAllocator)
+    {
+        Offer("h", 4);
+        World.Finish(_owner.SetTenantAsync(new PoolTenant { Name = "barred", Quota = BuiltPool.Cpu(4) }));
+        ResourcePool allocator = World.Connect().ResourcePool(Path, new PoolOptions { UsesAllocator = true });
+        Slice first = Assert.IsType<Slice>(TryClaim(allocator, BuiltPool.Request("a", 4)).Slice);
+        ValueTask<Slice> barred = (isAllocator ? allocator : Pool).ClaimAsync(BuiltPool.Request("barred", 3));
+        Pass();
+        ValueTask<Slice> other = Pool.ClaimAsync(BuiltPool.Request("a", 3));
+        Pass();
+
+        World.Finish(first.DisposeAsync());
+        Pass();
+
+        Assert.True(barred.IsCompleted);
+        RequestRejectedException refusal = World.Rejects(barred);
+        Assert.Equal((ErrorCode.NoAuth, Path / "tenants/barred"), (refusal.Code, refusal.Path));
+        Assert.Contains("the allocator", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(InMemoryClient.Take(other).Id, Assert.Single(World.Finish(Pool.GetViewAsync()).Slices).Id);
+    }
+
+    [Fact]
+    public void A_waiting_claim_is_granted_as_soon_as_the_allocator_has_got_the_right()
+    {
+        Offer("h", 4);
+        SetTenant("b", quota: 4);
+        CoordinationClient client = World.Connect();
+        ResourcePool allocator = client.ResourcePool(Path, new PoolOptions { UsesAllocator = true });
+        Assert.NotNull(TryClaim(allocator, BuiltPool.Request("a", 1)).Slice);
+        ResourcePool pool = World.Connect().ResourcePool(Path, new PoolOptions { UsesAllocator = true });
+        Acl[] unwritable = [Acl.ReadOnly[0] with { Permissions = Permissions.Read | Permissions.Admin }];
+        World.Finish(client.SetAclAsync(Path / "tenants/b", unwritable));
+        ValueTask<Slice> refused = pool.ClaimAsync(BuiltPool.Request("b", 1));
+        Pass();
+        Assert.True(refused.IsCompleted);
+        Assert.Equal(ErrorCode.NoAuth, World.Rejects(refused).Code);
+
+        World.Finish(client.SetAclAsync(Path / "tenants/b", Acl.Open));
+        ValueTask<Slice> granted = pool.ClaimAsync(BuiltPool.Request("b", 1));
+        Pass();
+
+        Assert.True(InMemoryClient.Take(granted).IsHeld);
+    }
+
     [Fact]
     public void A_claim_that_the_allocator_may_not_write_waits_for_another_one_and_is_logged_once()
     {

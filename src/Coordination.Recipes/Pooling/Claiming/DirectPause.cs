@@ -15,8 +15,9 @@ internal sealed class DirectPause(TimeProvider clock)
 
     private long? _begunAt;
 
+    /// <summary>Notes the age of the claims, and begins or ends a pause. Returns whether there is one now.</summary>
     /// <param name="asks">The claims in the tree that wait for the allocator.</param>
-    public bool IsDue(IEnumerable<SliceEntry> asks)
+    public bool Advance(IEnumerable<SliceEntry> asks)
     {
         long now = clock.GetTimestamp();
         bool isOverdue = false;

@@ -45,7 +45,7 @@ internal sealed class OpenClaims(ICoordinationClient client, Action<ZPath> relea
         var wishes = new List<Wish>();
         bool makesWay = !isAllocator && _claims.Count > 0;
         bool isLine = makesWay && book.Asks.Any(static ask => ask.Record.Ask?.Now != true);
-        bool pauses = makesWay && !isLine && _pause.IsDue(book.Asks);
+        bool pauses = makesWay && !isLine && _pause.Advance(book.Asks);
         foreach (DirectClaim claim in _claims.Values.ToArray())
         {
             if (claim.DecidedAfter > settled || (pauses && !claim.Insists))

@@ -3,6 +3,7 @@ using Coordination.Recipes.Containers.Engines;
 using Coordination.Recipes.Containers.Running;
 using Coordination.Recipes.Containers.Running.Deciding;
 using Coordination.Recipes.Containers.Running.Documents;
+using Coordination.Recipes.Containers.Running.Keeping;
 using Coordination.Requests;
 
 namespace Coordination.Tests.Recipes.Containers.Running;
@@ -98,6 +99,24 @@ public sealed class RunCodecTests
         Assert.Equal("fdf437f3435db020", RunCodec.FingerprintOf(claimed));
     }
 
+    /// <summary>These texts are in znodes. A later version that cannot match them would repeat finished jobs.</summary>
+    [Theory]
+    [InlineData("never", "4294967301-00ec458011d2178e-Never")]
+    [InlineData("onFailure", "4294967301-00ec458011d2178e-OnFailure")]
+    public void A_stored_end_counts_for_the_same_work_of_a_changed_request(string restart, string work)
+    {
+        ContainerReport told = RunCodec.ReadReport(Znode(Encoding.UTF8.GetBytes(
+            $$"""{"v":1,"state":"succeeded","revision":4294967301,"endedWork":"{{work}}"}""")));
+        RunWish changed = RunCodec.ReadRequest(Znode(
+            Encoding.UTF8.GetBytes($$"""{"v":1,"spec":{"image":"web:1"},"restart":"{{restart}}","group":"shop"}"""),
+            new Stat { Czxid = new Zxid(4294967301), Mzxid = new Zxid(4294967309) }));
+        var run = new HostedRun("web-1", told);
+
+        run.Ask(changed).Dispose();
+
+        Assert.Equal((work, ContainerRunState.Succeeded), (changed.Work, run.Past.End));
+    }
+
     [Fact]
     public void Other_rates_of_a_device_replace_the_container()
     {
@@ -161,6 +180,6 @@ public sealed class RunCodecTests
         Assert.Equal(new ContainerReport(), RunCodec.ReadReport(Znode("""{"v":2}"""u8.ToArray())));
     }
 
-    private static ZNode Znode(byte[] data) =>
-        new("/containers/h1/requests/web-1", new GetDataResponse(data, default));
+    private static ZNode Znode(byte[] data, Stat stat = default) =>
+        new("/containers/h1/requests/web-1", new GetDataResponse(data, stat));
 }

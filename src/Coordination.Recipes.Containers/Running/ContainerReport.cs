@@ -47,4 +47,10 @@ public sealed record ContainerReport
 
     /// <summary>The <see cref="Deciding.RunWish.Work"/> of a container that has ended for good; else null.</summary>
     internal string? EndedWork { get; init; }
+
+    /// <summary>
+    /// How the container has ended for good, while <see cref="State"/> shows something else, such as its removal; else
+    /// null.
+    /// </summary>
+    internal ContainerRunState? EndedAs { get; init; }
 }

@@ -44,7 +44,7 @@ internal sealed record RunPast
     {
         ExaminedStart = told.State is ContainerRunState.BackingOff or ContainerRunState.Succeeded
             or ContainerRunState.Failed ? told.StartedAt : "",
-        End = told.State is ContainerRunState.Succeeded or ContainerRunState.Failed ? told.State : null,
+        End = told.State is ContainerRunState.Succeeded or ContainerRunState.Failed ? told.State : told.EndedAs,
         FailureCount = told.FailureCount,
         Problem = told.Problem,
         LogTail = told.LogTail,

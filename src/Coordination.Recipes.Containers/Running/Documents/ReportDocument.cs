@@ -32,6 +32,8 @@ internal sealed class ReportDocument
 
     public string? EndedWork { get; set; }
 
+    public string? EndedAs { get; set; }
+
     public static ReportDocument Of(ContainerReport report) => new()
     {
         State = EnumText.Of(report.State),
@@ -46,6 +48,7 @@ internal sealed class ReportDocument
         PulledBytes = report.PulledBytes == 0 ? null : report.PulledBytes,
         ImageBytes = report.ImageBytes == 0 ? null : report.ImageBytes,
         EndedWork = report.EndedWork,
+        EndedAs = report.EndedAs is { } end ? EnumText.Of(end) : null,
     };
 
     public ContainerReport ToReport() => new()
@@ -62,6 +65,7 @@ internal sealed class ReportDocument
         PulledBytes = PulledBytes ?? 0,
         ImageBytes = ImageBytes ?? 0,
         EndedWork = EndedWork,
+        EndedAs = EnumText.ValueOf<ContainerRunState>(EndedAs),
     };
 
     private static string? Some(string text) => text.Length == 0 ? null : text;

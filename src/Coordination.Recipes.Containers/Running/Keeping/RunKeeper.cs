@@ -253,6 +253,7 @@ internal sealed partial class RunKeeper(
             Problem = ReportText.Problem(next.Problem ?? sight.Past.Problem),
             LogTail = sight.Past.LogTail,
             EndedWork = sight.Past.End is null ? null : sight.Wish?.Work,
+            EndedAs = sight.Past.End == state ? null : sight.Past.End,
         };
     }
 

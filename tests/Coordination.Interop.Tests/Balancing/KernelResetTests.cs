@@ -15,7 +15,7 @@ public sealed class KernelResetTests : IDisposable
 
     public KernelResetTests()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Skipped, because only Linux tells the state of a socket.");
+        Counterpart.Require(OperatingSystem.IsLinux() ? null : "only Linux tells the state of a socket.");
         (_client, _toClient) = Connect();
         (_toServer, _server) = Connect();
         _relay = new Relay(_toClient, _toServer, new RelayBuffers(4_096), TimeProvider.System);

@@ -54,7 +54,12 @@ internal static class HerdCommand
 
         long before = await CountRequestsAsync(herd.Cluster);
         long began = Stopwatch.GetTimestamp();
-        end.CancelAfter(limit);
+
+        // A timer counts whole milliseconds. With none left, it would race with the clients.
+        if (limit < TimeSpan.FromMilliseconds(1))
+            await end.CancelAsync();
+        else
+            end.CancelAfter(limit);
         Task run = one.RunAsync(herd, end.Token);
         await run.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 

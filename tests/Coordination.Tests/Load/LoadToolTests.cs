@@ -110,9 +110,10 @@ public sealed class LoadToolTests
         TestScale.SkipIfQuick();
         SampleRun run = await SampleRun.OfBenchmarkAsync(
             Tool, TestContext.Current.CancellationToken,
-            "herd", "--only", "lock", "--clients", "50", "--seconds", "0.001");
+            "herd", "--only", "lock", "--clients", "50", "--seconds", "0.0001");
 
         Assert.Equal((1, ""), (run.ExitCode, run.Errors));
+        Assert.Contains(run.Lines, line => line.StartsWith("lock: 0 of 50 done ", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.EndsWith("The time is over.", StringComparison.Ordinal));
     }
 

@@ -54,7 +54,8 @@ internal sealed class ServingState
         Bodies = new CommandBodies(log);
         Authenticator = new Authenticator(options);
         Scheduler = WorkScheduler.For(options.TimeProvider);
-        _woken = new WokenConnections(Gate, Scheduler);
+        Deliveries = DeliveryThreads.InPlaceOf(Scheduler);
+        _woken = new WokenConnections(Gate, Deliveries);
         Changes = new ChangeLog(tree.LastZxid, options.Limits.LoggedChanges, options.Limits.LoggedBytes);
         WaitingEvents = new EventBudget(options.Limits.WaitingEvents);
         CatchUps = new CatchUpThrottle(this);
@@ -86,6 +87,9 @@ internal sealed class ServingState
     public Authenticator Authenticator { get; }
 
     public IWorkScheduler Scheduler { get; }
+
+    /// <inheritdoc cref="DeliveryThreads" />
+    public IWorkScheduler Deliveries { get; }
 
     public WatchTable<EnsembleConnection> Watches { get; } = new();
 
@@ -320,7 +324,7 @@ internal sealed class ServingState
     }
 
     /// <inheritdoc cref="WokenConnections.PostLater" />
-    public void PostLater(IThreadPoolWorkItem work) => _woken.PostLater(work);
+    public void PostLater(IWorkScheduler scheduler, IThreadPoolWorkItem work) => _woken.PostLater(scheduler, work);
 
     /// <inheritdoc cref="WokenConnections.Take" />
     public EnsembleConnection? TakeWoken() => _woken.Take();

@@ -22,6 +22,12 @@ internal sealed class SpareThreads(TimeSpan longestIdle)
     private int _woken; // The threads that are not idle any more, and have not looked for an item yet.
     private bool _isStarting;
 
+    /// <summary>
+    /// The most threads; null for no limit. With a limit, items wait for each other. So none may block, and each
+    /// thread is a <see cref="SharedThread"/>.
+    /// </summary>
+    public int? Most { get; init; }
+
     public void Post(IThreadPoolWorkItem item)
     {
         AutoResetEvent? idle;
@@ -51,7 +57,7 @@ internal sealed class SpareThreads(TimeSpan longestIdle)
     // The caller holds the lock.
     private void StartIfNeeded()
     {
-        if (_isStarting || _waiting.Count <= _woken)
+        if (_isStarting || _waiting.Count <= _woken || _threads == Most)
             return;
         try
         {
@@ -71,6 +77,8 @@ internal sealed class SpareThreads(TimeSpan longestIdle)
 
     private void Run()
     {
+        if (Most is not null)
+            SharedThread.Mark();
         using var alarm = new AutoResetEvent(initialState: false);
         lock (_gate)
             (_isStarting, _woken) = (false, _woken + 1);

@@ -57,8 +57,14 @@ internal sealed partial class Delivery(EnsembleConnection connection, IConnectio
         }
 
         if (left == 0)
-            State.Scheduler.Post(connection);
+            Post();
     }
+
+    /// <summary>
+    /// Lets another thread deliver. A client in this process continues its callers on the thread pool anyway, and pumps
+    /// its connection if that is full.
+    /// </summary>
+    public void Post() => (_paced is null ? State.Scheduler : State.Deliveries).Post(connection);
 
     private Span<OutboundItem> Take(int most, in Delivered delivered, ref bool isMine)
     {

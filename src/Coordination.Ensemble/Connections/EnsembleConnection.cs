@@ -234,6 +234,9 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
     /// <summary>Delivers what waits for its sink.</summary>
     public void Execute() => _delivery.Run();
 
+    /// <inheritdoc cref="Delivery.Post" />
+    public void PostDelivery() => _delivery.Post();
+
     /// <summary>
     /// Its sink has room again, so its client reads. That is a sign of life: no ping is taken while the sink is full.
     /// </summary>
@@ -242,7 +245,7 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         lock (State.Gate)
             Requests.RenewSession();
         if (TryEndPause())
-            State.Scheduler.Post(this);
+            PostDelivery();
     }
 
     /// <summary>Ends the pause of its delivery; false if it has ended already.</summary>

@@ -7,12 +7,12 @@ namespace Coordination.Ensemble.Connections;
 /// the chain, and lets threads deliver. It also posts the work that had to wait until then.
 /// </summary>
 /// <param name="gate">The exclusion, which guards the chain.</param>
-/// <param name="scheduler">Runs the deliveries.</param>
-internal sealed class WokenConnections(Lock gate, IWorkScheduler scheduler)
+/// <param name="rounds">Runs each <see cref="DeliveryRound"/>.</param>
+internal sealed class WokenConnections(Lock gate, IWorkScheduler rounds)
 {
     private EnsembleConnection? _first;
     private EnsembleConnection? _last;
-    private List<IThreadPoolWorkItem>? _postedLater; // Null while there is none, as nearly always.
+    private List<(IWorkScheduler, IThreadPoolWorkItem)>? _postedLater; // Null while there is none, as nearly always.
 
     public void Add(EnsembleConnection connection)
     {
@@ -28,7 +28,8 @@ internal sealed class WokenConnections(Lock gate, IWorkScheduler scheduler)
     }
 
     /// <summary>Runs an item when the exclusion is left: <see cref="Wake"/> posts it.</summary>
-    public void PostLater(IThreadPoolWorkItem work) => (_postedLater ??= []).Add(work);
+    public void PostLater(IWorkScheduler scheduler, IThreadPoolWorkItem work) =>
+        (_postedLater ??= []).Add((scheduler, work));
 
     /// <summary>
     /// Takes the chain. Hand it to <see cref="Wake"/> or <see cref="WakeTogether"/> outside of the exclusion.
@@ -55,7 +56,7 @@ internal sealed class WokenConnections(Lock gate, IWorkScheduler scheduler)
             if (woken == caller && woken.TakesAtOnce)
                 here = woken;
             else
-                scheduler.Post(woken);
+                woken.PostDelivery();
             woken = next;
         }
 
@@ -68,7 +69,7 @@ internal sealed class WokenConnections(Lock gate, IWorkScheduler scheduler)
     /// </summary>
     public void WakeTogether(EnsembleConnection? woken)
     {
-        if (Volatile.Read(ref _postedLater) is not null || scheduler != WorkScheduler.ThreadPool)
+        if (Volatile.Read(ref _postedLater) is not null || rounds is not DeliveryThreads)
         {
             Wake(woken, caller: woken is { NextWoken: null } ? woken : null);
             return;
@@ -80,11 +81,11 @@ internal sealed class WokenConnections(Lock gate, IWorkScheduler scheduler)
             EnsembleConnection? next = Unchain(woken);
             if (!woken.TakesAtOnce)
             {
-                scheduler.Post(woken);
+                woken.PostDelivery();
             }
             else if (!together.TryAdd(woken))
             {
-                scheduler.Post(together);
+                rounds.Post(together);
                 together = new DeliveryRound();
                 together.TryAdd(woken);
             }
@@ -106,13 +107,13 @@ internal sealed class WokenConnections(Lock gate, IWorkScheduler scheduler)
 
     private void Post()
     {
-        List<IThreadPoolWorkItem>? posted;
+        List<(IWorkScheduler, IThreadPoolWorkItem)>? posted;
         lock (gate)
         {
             (posted, _postedLater) = (_postedLater, null);
         }
 
-        foreach (IThreadPoolWorkItem work in posted ?? [])
+        foreach ((IWorkScheduler scheduler, IThreadPoolWorkItem work) in posted ?? [])
             scheduler.Post(work);
     }
 }

@@ -55,7 +55,7 @@ internal sealed partial class Reconfiguration : IThreadPoolWorkItem
     {
         if (Check(connection) != ErrorCode.Ok)
             return false;
-        connection.State.PostLater(new Reconfiguration(connection, request, xid));
+        connection.State.PostLater(connection.State.Scheduler, new Reconfiguration(connection, request, xid));
         return true;
     }
 

@@ -29,6 +29,6 @@ internal sealed class CatchUpGroup(ServingState state, List<WatchCatchUp> member
 
         state.Wake(woken);
         if (next is not null)
-            state.Scheduler.Post(next);
+            state.Deliveries.Post(next);
     }
 }

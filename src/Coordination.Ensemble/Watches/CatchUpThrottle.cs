@@ -26,7 +26,7 @@ internal sealed class CatchUpThrottle(ServingState state)
         }
 
         _running++;
-        state.PostLater(new CatchUpGroup(state, [catchUp]));
+        state.PostLater(state.Deliveries, new CatchUpGroup(state, [catchUp]));
     }
 
     /// <summary>A pass is over. Returns the group of the next one; null for none.</summary>

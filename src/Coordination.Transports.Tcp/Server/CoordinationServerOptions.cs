@@ -90,8 +90,9 @@ public sealed class CoordinationServerOptions
 
     /// <summary>
     /// Whether the server handles requests on threads of its own, one for every two processors; false by default. It is
-    /// then faster, above all with many requests at a time, and a full thread pool delays neither new clients nor
-    /// answers. On Linux and without TLS only: otherwise the thread pool handles the requests.
+    /// then faster, above all with many requests at a time, and a full thread pool delays no new client, answer or
+    /// event. Only a change of members waits for it. On Linux and without TLS only: otherwise the thread pool handles
+    /// the requests.
     /// </summary>
     public bool UsesOwnThreads { get; set; }
 

@@ -56,6 +56,31 @@ public sealed class SpareThreadsTests
             Assert.Equal(3, RunTogether(spare, 3).Distinct().Count());
     }
 
+    [Fact]
+    public void With_a_limit_items_wait_for_a_few_shared_threads()
+    {
+        const int Items = 1_000;
+        var spare = new SpareThreads(longestIdle: Timeout.InfiniteTimeSpan) { Most = 2 };
+        ConcurrentQueue<(Thread Thread, bool IsShared)> runs = [];
+        var arePosted = new ManualResetEventSlim();
+        var left = new CountdownEvent(Items);
+        var item = new Item(() =>
+        {
+            arePosted.Wait(CancellationToken.None);
+            runs.Enqueue((Thread.CurrentThread, SharedThread.IsCurrent));
+            Thread.Yield();
+            left.Signal();
+        });
+
+        for (int i = 0; i < Items; i++)
+            spare.Post(item);
+        arePosted.Set();
+        left.Wait(Stop);
+
+        Assert.InRange(runs.Distinct().Count(), 1, 2);
+        Assert.All(runs, static run => Assert.True(run.IsShared));
+    }
+
     /// <summary>Runs items that wait for each other, and returns their threads.</summary>
     private static Thread[] RunTogether(SpareThreads spare, int items)
     {

@@ -1,9 +1,12 @@
+using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
 using Coordination.Protocol;
 using Coordination.Requests;
 using Coordination.Tests.Threads;
 using Coordination.Transports;
+using Coordination.Transports.Raft;
+using Coordination.Transports.Tcp.Server;
 
 namespace Coordination.Tests.Transports.Tcp.Server.Polling;
 
@@ -13,6 +16,8 @@ public sealed class OwnThreadsTests
     private const int Cork = 3; // TCP_CORK (tcp(7)).
     private const int Large = 1_000_000;
     private const int Reads = 30;
+    private const int Watchers = 20; // More than one round of deliveries.
+    private const int Changes = 600; // More than one delivery hands over, and than is replayed at once.
 
     private static readonly byte[] Ping = [0, 0, 0, 8, 0xff, 0xff, 0xff, 0xfe, 0, 0, 0, 11];
 
@@ -27,10 +32,36 @@ public sealed class OwnThreadsTests
     }
 
     [Fact]
+    public async Task A_full_pool_delays_no_event_and_no_replay()
+    {
+        TestScale.SkipIfQuick();
+        if (OwnProcess.Told is not null)
+            WatchWithFullPool(TcpWorld.Start(options => options.UsesOwnThreads = true).Server.EndPoint);
+        else
+            await OwnProcess.RunAsync([""], TestContext.Current.CancellationToken);
+    }
+
+    [Fact]
+    public async Task A_full_pool_delays_no_event_and_no_sync_of_a_replica()
+    {
+        TestScale.SkipIfQuick();
+        if (OwnProcess.Told is not [string folder])
+        {
+            await OwnProcess.RunInDirectoryAsync(TestContext.Current.CancellationToken);
+            return;
+        }
+
+        RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions { Directory = folder });
+        await CoordinationClient.ConnectAsync(replica.Transport); // It serves now.
+        var options = new CoordinationServerOptions { EndPoint = new(IPAddress.Loopback, 0), UsesOwnThreads = true };
+        WatchWithFullPool(CoordinationServer.Start(replica.Ensemble, options).EndPoint);
+    }
+
+    [Fact]
     public async Task Who_ends_its_half_together_with_its_last_request_is_answered()
     {
         await using TcpWorld world = TcpWorld.Start(options => options.UsesOwnThreads = true);
-        using Socket client = Open(world);
+        using Socket client = Open(world.Server.EndPoint);
 
         // The request leaves together with the end of the stream.
         client.SetRawSocketOption((int)SocketOptionLevel.Tcp, Cork, [1, 0, 0, 0]);
@@ -45,7 +76,7 @@ public sealed class OwnThreadsTests
         TcpWorld world = TcpWorld.Start(options => options.UsesOwnThreads = true);
         using var full = new FullPool();
 
-        using Socket client = Open(world);
+        using Socket client = Open(world.Server.EndPoint);
         Ask(client, FrameOf(new CreateRequest("/large", new byte[Large], Acl.Open, CreateMode.Persistent)));
 
         // More than the sockets hold, so the server has to wait for the client.
@@ -56,6 +87,35 @@ public sealed class OwnThreadsTests
         Assert.True(full.IsFull);
     }
 
+    private static void WatchWithFullPool(IPEndPoint server)
+    {
+        using var full = new FullPool();
+        using Socket writer = Open(server);
+        Socket[] watchers = [.. Enumerable.Range(0, Watchers).Select(_ => Open(server))];
+        byte[] created = Ask(writer, FrameOf(new CreateRequest("/x", default, Acl.Open, CreateMode.Persistent)));
+        foreach (Socket watcher in watchers)
+            Ask(watcher, FrameOf(new AddWatchRequest("/x", AddWatchMode.Persistent)));
+
+        var set = new SetDataRequest("/x", default, -1);
+        Ask(writer, FrameOf(new MultiRequest([.. Enumerable.Repeat<IRequest>(set, Changes)])));
+        foreach (Socket watcher in watchers)
+        {
+            for (int i = 0; i < Changes; i++)
+                Assert.Equal(SpecialXid.Notification, XidOf(ReceiveFrame(watcher)));
+            Assert.Equal(1, XidOf(Ask(watcher, FrameOf(new SyncRequest("/x")))));
+            watcher.Dispose();
+        }
+
+        // The server searches all those changes for the deletion.
+        using Socket returning = Open(server);
+        var seen = new Zxid(BinaryPrimitives.ReadInt64BigEndian(created.AsSpan(sizeof(int))));
+        returning.Send(FrameOf(new SetWatchesRequest(seen, ["/gone"], [], [], [], [])));
+        Assert.Equal(SpecialXid.Notification, XidOf(ReceiveFrame(returning)));
+        Assert.True(full.IsFull);
+    }
+
+    private static int XidOf(byte[] frame) => BinaryPrimitives.ReadInt32BigEndian(frame);
+
     private static byte[] FrameOf<T>(T request)
         where T : struct, IRequest
     {
@@ -64,10 +124,10 @@ public sealed class OwnThreadsTests
         return writer.WrittenSpan.ToArray();
     }
 
-    private static Socket Open(TcpWorld world)
+    private static Socket Open(IPEndPoint server)
     {
         var client = new Socket(SocketType.Stream, ProtocolType.Tcp) { ReceiveTimeout = 30_000 };
-        client.Connect(world.Server.EndPoint);
+        client.Connect(server);
         using var greeting = new JuteWriter();
         HandshakeCodec.Write(greeting, new ConnectFrame(
             new ConnectRequest(SessionId.None, default, 30_000, Zxid.None, AcceptsReadOnly: false)));

@@ -68,7 +68,8 @@ public static class RecipeExtensions
     /// meanwhile, even without knowing, is refused. It adds one operation per lock, or two for a leadership, in front
     /// of what follows; <see cref="TransactionRejectedException.FailedIndex"/> counts them. For a member or a
     /// registered instance, and for a lock of <see cref="LockLayout.Both"/>, the commit begins with a read. If the
-    /// holder changes its own znode at that moment, the commit is tried again, ten times at most.
+    /// holder changes its own znode at that moment, the commit is tried again, ten times at most. Later calls may
+    /// overtake such a commit, so await it before a call that must follow it.
     /// </summary>
     /// <remarks>
     /// A lock and a leadership are exact, except that a lock of <see cref="LockLayout.Both"/> may still write if a

@@ -9,6 +9,12 @@ namespace Coordination.Raft.Log;
 /// </summary>
 internal sealed class LogWrites
 {
+    /// <summary>
+    /// From this number of pending writes on, none is added for messages alone. Each heartbeat would add one for as
+    /// long as a disk hangs. Those messages are lost, as on a network, and the leader asks again.
+    /// </summary>
+    public const int MostForMessages = 1_024;
+
     private readonly List<Write> _underWay;
     private long _sequence;
     private HardState _written;
@@ -70,12 +76,12 @@ internal sealed class LogWrites
         _writtenIndex = snapshot.Index;
     }
 
-    /// <summary>The next write; null if there is nothing to write and no message waits for the disk.</summary>
+    /// <summary>The next write; null if there is nothing to write and no message can wait for the disk.</summary>
     public RaftOutput.Append? Take(RaftLog log, HardState state, ReadOnlyMemory<RaftOutput.Send> thenSend)
     {
         bool hasVote = (state.Term, state.Vote) == (_written.Term, _written.Vote);
         bool hasLog = _writtenIndex == log.LastIndex && _truncateFrom == 0 && _snapshot is null;
-        if (hasVote && hasLog && thenSend.IsEmpty)
+        if (hasVote && hasLog && (thenSend.IsEmpty || _underWay.Count >= MostForMessages))
             return null;
 
         HardState? changed = hasVote && hasLog || state == _written ? null : state;

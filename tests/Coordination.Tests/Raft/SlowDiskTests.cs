@@ -1,4 +1,5 @@
 using Coordination.Raft;
+using Coordination.Raft.Log;
 using Coordination.Tests.Raft.Simulated;
 
 namespace Coordination.Tests.Raft;
@@ -47,6 +48,27 @@ public sealed class SlowDiskTests
 
         Assert.Equal(RaftRole.Leader, world[1].Core!.Role);
         Assert.True(world[1].Core!.Commit > 100, "Most of what was proposed is not committed.");
+    }
+
+    /// <summary>The leader hands over, and then cannot store the next term.</summary>
+    [Theory, InlineData(1), InlineData(2)]
+    public void Answers_do_not_pile_up_behind_a_disk_that_hangs(int id)
+    {
+        var world = new RaftWorld(voters: 3);
+        world[1].Step(RaftInput.Campaign.Instance);
+        world.Settle();
+        world[id].IsDiskHeld = true;
+        world[1].Step(new RaftInput.Propose(new Proposal[] { new(1, EntryKind.Command, default) }));
+
+        world.Tick(2 * LogWrites.MostForMessages);
+
+        Assert.Equal(LogWrites.MostForMessages, world[id].Writes.Count);
+        world[id].IsDiskHeld = false;
+        world[6 - id - world.Leader!.Id].Crash(); // The leader needs the recovered member now.
+        world.Leader.Step(new RaftInput.Propose(new Proposal[] { new(2, EntryKind.Command, default) }));
+        long before = world.Leader.Core!.Commit;
+        world.Tick(3);
+        Assert.Equal(before + 1, world[id].Core!.Commit);
     }
 
     private static RaftWorld Lead(int seed)

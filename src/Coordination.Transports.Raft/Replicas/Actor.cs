@@ -53,6 +53,22 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
     }
 
     /// <summary>
+    /// Sends a message that its sender repeats, unless enough wait. The actor may wait for a disk for days.
+    /// </summary>
+    /// <param name="message">The message.</param>
+    /// <param name="mostWaiting">The number of waiting messages from which on it is dropped.</param>
+    public void Offer(in T message, int mostWaiting)
+    {
+        lock (_gate)
+        {
+            if (_inbox.Count >= mostWaiting)
+                return;
+        }
+
+        Post(message);
+    }
+
+    /// <summary>
     /// Sends one of a series of messages, such as ticks. If the one before has not been taken, the thread that has
     /// woken the actor may be blocked. Then another thread runs the actor.
     /// </summary>

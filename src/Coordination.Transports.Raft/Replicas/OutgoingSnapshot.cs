@@ -16,7 +16,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="time">The clock.</param>
 internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorageFile file, TimeProvider time)
 {
-    private const int MostUnconfirmedParts = 4;
+    public const int MostUnconfirmedParts = 4;
 
     // Heartbeats wait behind the parts. This is well below an election time-out at the default tick.
     private static readonly TimeSpan LongestQueue = TimeSpan.FromMilliseconds(300);

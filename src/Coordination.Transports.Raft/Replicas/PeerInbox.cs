@@ -96,7 +96,7 @@ internal sealed class PeerInbox(
                 parts.Core.Post(new CoreMessage(null, Heard: message, Peer: peer));
                 break;
             case PeerMessage.SnapshotPart part:
-                parts.Receiver.Post((peer, part));
+                parts.Receiver.Offer((peer, part), SnapshotReceiver.MostWaitingParts);
                 break;
             case PeerMessage.SnapshotWanted wanted:
                 parts.Sender.Post(new SnapshotSenderMessage(peer, 0, wanted));

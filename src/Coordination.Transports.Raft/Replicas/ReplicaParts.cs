@@ -64,8 +64,8 @@ internal sealed class ReplicaParts
     public void CheckTransfers()
     {
         if (Sender.IsSending)
-            Sender.Post(default);
+            Sender.Offer(default, mostWaiting: 1);
         if (Receiver.IsOverdue)
-            Receiver.Post(default);
+            Receiver.Offer(default, mostWaiting: 1);
     }
 }

@@ -23,6 +23,9 @@ internal sealed partial class SnapshotReceiver(
     Action<Exception> fail)
     : Actor<(byte Peer, PeerMessage.SnapshotPart? Part)>(scheduler, fail)
 {
+    /// <summary>The parts of a transfer, of one that continues it, and of a new one.</summary>
+    public const int MostWaitingParts = 3 * OutgoingSnapshot.MostUnconfirmedParts;
+
     private const long NoTransfer = long.MinValue;
 
     private SnapshotFileWriter? _file;
@@ -96,6 +99,14 @@ internal sealed partial class SnapshotReceiver(
 
     private void Take(byte peer, PeerMessage.SnapshotPart part)
     {
+        if (Volatile.Read(ref _checked) is { } whole && whole.Header.Position == part.Position)
+        {
+            // A term that began during the check has made the core ignore it.
+            TellCore(peer, part, whole);
+            parts.Peers.Send(peer, new PeerMessage.SnapshotWanted(part.Position, part.Length));
+            return;
+        }
+
         if (part.Offset == 0 && !PlantedBugs.IsOn(PlantedBugs.IgnoresSnapshots))
             Begin(peer, part);
         if (_file is null || _sender != peer || _position != part.Position || _bytes != part.Length)
@@ -129,9 +140,8 @@ internal sealed partial class SnapshotReceiver(
             _failures = 0;
             Log.Received(logger, part.Position.Index, peer, part.Length);
             parts.Taker.LastZxid = tree.Tree.LastZxid.Value;
-            var received = new SnapshotReceived(part.Term, part.Position, tree.Header.Members);
             Volatile.Write(ref _checked, tree);
-            parts.Core.Post(new CoreMessage(new RaftInput.Receive(peer, received)));
+            TellCore(peer, part, tree);
         }
         else
         {
@@ -140,6 +150,12 @@ internal sealed partial class SnapshotReceiver(
 
         End();
         return tree is not null;
+    }
+
+    private void TellCore(byte peer, PeerMessage.SnapshotPart part, RestoredTree tree)
+    {
+        var received = new SnapshotReceived(part.Term, part.Position, tree.Header.Members);
+        parts.Core.Post(new CoreMessage(new RaftInput.Receive(peer, received)));
     }
 
     private void Begin(byte peer, PeerMessage.SnapshotPart first)

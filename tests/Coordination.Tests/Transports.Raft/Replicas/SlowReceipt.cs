@@ -7,5 +7,8 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 /// <summary>Waits before it writes what has come of a snapshot.</summary>
 internal sealed class SlowReceipt(SimulatedTimeProvider time, TimeSpan delay) : IWorkScheduler
 {
-    public void Post(IThreadPoolWorkItem item) => time.Post(item, item is SnapshotReceiver ? delay : TimeSpan.Zero);
+    /// <summary>A change does not end a wait that has begun.</summary>
+    public TimeSpan Delay { get; set; } = delay;
+
+    public void Post(IThreadPoolWorkItem item) => time.Post(item, item is SnapshotReceiver ? Delay : TimeSpan.Zero);
 }

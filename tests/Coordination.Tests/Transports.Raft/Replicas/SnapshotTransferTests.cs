@@ -2,6 +2,7 @@ using Coordination.Raft;
 using Coordination.Testing;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Peers;
+using Coordination.Transports.Raft.Replicas;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -91,6 +92,62 @@ public sealed class SnapshotTransferTests
         Assert.Contains(world.LogOf(leader).Lines, line => line.Id == EventIds.LeaderLost);
         Assert.Equal("follower", world.Replicas[away].Ensemble.Mode);
         Assert.Single(world.LogOf(away).Lines, line => line.Id == EventIds.ReceivesSnapshot);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task It_is_not_sent_again_after_an_election_during_its_check() => Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await FillAsync(simulation);
+        byte leader = world.Leader;
+        var receipt = new SlowReceipt(simulation.TimeProvider, TimeSpan.Zero);
+        world.WritesOn = receipt;
+        world.Network.BytesPerSecond = 4 * Part;
+        bool isChecked = false;
+        world.Network.Changes = (_, message) =>
+        {
+            if (!isChecked && message is PeerMessage.SnapshotPart part && part.Offset + Part >= part.Length)
+                (isChecked, receipt.Delay) = (true, TimeSpan.FromSeconds(10));
+            return message;
+        };
+        world.Start(away, 1, 2, 3);
+        await world.StopAsync((byte)((away % 3) + 1));
+        for (int i = 0; i < 1_000 && !isChecked; i++)
+            await world.PassAsync(10);
+        await world.PassAsync(100);
+        receipt.Delay = TimeSpan.Zero;
+        int losses = world.LogOf(leader).Lines.Count(line => line.Id == EventIds.LeaderLost);
+
+        world.CutOff(away);
+        await world.PassAsync(3_000);
+        world.Network.Heal();
+        await world.PassAsync(15_000);
+
+        Assert.Equal(losses + 1, world.LogOf(leader).Lines.Count(line => line.Id == EventIds.LeaderLost));
+        Assert.Equal("follower", world.Replicas[away].Ensemble.Mode);
+        Assert.Single(world.LogOf(away).Lines, line => line.Id == EventIds.ReceivesSnapshot);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task Parts_do_not_pile_up_behind_a_disk_that_hangs() => Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await FillAsync(simulation);
+        var receipt = new SlowReceipt(simulation.TimeProvider, TimeSpan.FromMinutes(11));
+        world.WritesOn = receipt;
+        int sent = 0;
+        world.Network.Sent = (_, _, message) => sent += message is PeerMessage.SnapshotPart ? 1 : 0;
+        world.Start(away, 1, 2, 3);
+        await world.PassAsync(10 * 60_000);
+        Assert.InRange(sent, SnapshotReceiver.MostWaitingParts + 1, int.MaxValue);
+
+        receipt.Delay = TimeSpan.Zero;
+        await world.PassAsync(2 * 60_000);
+
+        // Each of them begins a transfer. The leader may need one more.
+        int begun = world.LogOf(away).Lines.Count(line => line.Id == EventIds.ReceivesSnapshot);
+        Assert.InRange(begun, 1, SnapshotReceiver.MostWaitingParts + 1);
+        Assert.Equal("follower", world.Replicas[away].Ensemble.Mode);
         await world.StopAllAsync();
     });
 

@@ -77,6 +77,7 @@ internal sealed class InMemoryClient
     public RequestRejectedException Rejects<T>(ValueTask<T> call)
     {
         Clock.RunPosted();
+        Assert.True(call.IsCompleted, "The call has not completed.");
         return Assert.ThrowsAny<RequestRejectedException>(() => call.GetAwaiter().GetResult());
     }
 

@@ -45,7 +45,7 @@ internal sealed class SliceEntry
     /// <summary>Whether this process may not write what the claim needs.</summary>
     public bool IsBarred { get; set; }
 
-    /// <summary>Whether the claim waits, and this process was refused the write of its tenant that grants it.</summary>
+    /// <summary>Whether this waiting claim is to be refused, because this process may not write its tenant.</summary>
     public bool IsDenied { get; set; }
 
     /// <summary>When this process first saw the claim unanswered, a timestamp.</summary>

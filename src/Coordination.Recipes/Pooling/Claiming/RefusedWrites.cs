@@ -20,7 +20,8 @@ internal sealed partial class RefusedWrites(ICoordinationClient client, OpenClai
 
     /// <summary>
     /// Puts aside what needs a znode. New slices go to other hosts. Callers of this process that need the znode get the
-    /// refusal. If it is that of a tenant, the next round refuses the claims that wait for room too.
+    /// refusal. If the round had room for a waiting claim of such a tenant, the next round refuses all waiting claims
+    /// of that tenant.
     /// </summary>
     /// <param name="book">The book, after the round was taken back.</param>
     /// <param name="round">The round that was refused.</param>
@@ -49,10 +50,10 @@ internal sealed partial class RefusedWrites(ICoordinationClient client, OpenClai
                 claims.Fail(wish.Path, refusal);
             else if (account is not TenantAccount && book.FindSlice(wish.Path) is { } waiting)
                 PutAside(waiting, refusal);
-            else if (!wish.IsOnce && book.FindSlice(wish.Path) is { } denied)
-                (denied.IsDenied, denied.IsTried) = (true, false);
         }
 
+        if (account is TenantAccount tenant && affected.Any(static one => !one.Wish.IsOnce))
+            DenyWaiting(book, tenant);
         return true;
     }
 
@@ -69,6 +70,16 @@ internal sealed partial class RefusedWrites(ICoordinationClient client, OpenClai
     private static bool Needs(Allotment one, Account? account, ZPath path) => account is null
         ? one.Wish.Path == path || one.Place?.Victims.Any(victim => victim.Path == path) == true
         : one.Place?.Host == account || one.Tenant == account;
+
+    // Otherwise the next of them would get the same room, and each would cost a failed transaction.
+    private static void DenyWaiting(PoolBook book, TenantAccount tenant)
+    {
+        foreach (SliceEntry ask in book.Asks)
+        {
+            if (ask.Record.Tenant == tenant.Name && ask.Record.Ask?.Now != true && !ask.IsBarred)
+                (ask.IsDenied, ask.IsTried) = (true, false);
+        }
+    }
 
     private static bool IsAnyLeft(PoolBook book, Account account) => account is HostAccount
         ? book.Hosts.Any(static host => host is { IsOpen: true, IsBarred: false })

@@ -1,5 +1,7 @@
 using Coordination.Recipes.Pooling;
+using Coordination.Requests;
 using Coordination.Tests.Client;
+using Coordination.Tests.Client.Scripted;
 using Coordination.Tests.Ensemble;
 
 namespace Coordination.Tests.Recipes.Pooling;
@@ -63,6 +65,36 @@ public sealed class PoolRightsTests : PoolFixture
         Assert.Equal((ErrorCode.NoAuth, Path / "tenants/barred"), (refusal.Code, refusal.Path));
         Assert.Contains("the allocator", refusal.Message, StringComparison.Ordinal);
         Assert.Equal(InMemoryClient.Take(other).Id, Assert.Single(World.Finish(Pool.GetViewAsync()).Slices).Id);
+    }
+
+    [Fact]
+    public void One_failed_transaction_refuses_all_waiting_claims_of_a_tenant()
+    {
+        Offer("h", 5);
+        World.Finish(_owner.SetTenantAsync(new PoolTenant { Name = "barred", Quota = BuiltPool.Cpu(4) }));
+        var server = new ObstructedTransport(World.Ensemble.Transport);
+        ResourcePool allocator = World.ConnectOver(server).ResourcePool(Path, new PoolOptions { UsesAllocator = true });
+        Assert.NotNull(TryClaim(allocator, BuiltPool.Request("a", 1)).Slice);
+        Slice first = Claim(4);
+        Task<Slice>[] barred =
+            [.. Enumerable.Range(0, 50).Select(_ => Pool.ClaimAsync(BuiltPool.Request("barred", 3)).AsTask())];
+        ValueTask<Slice> other = Pool.ClaimAsync(BuiltPool.Request("a", 1));
+        ValueTask<Slice> tooLarge = Pool.ClaimAsync(BuiltPool.Request("a", 5));
+        Pass();
+        int transactions = 0;
+        server.Refuses = request =>
+        {
+            transactions += request is MultiRequest ? 1 : 0;
+            return null;
+        };
+
+        World.Finish(first.DisposeAsync());
+        Pass();
+
+        Assert.Equal(2, transactions); // The second one has the refusals and the grant.
+        Assert.All(barred, claim => Assert.Equal(ErrorCode.NoAuth, World.Rejects(new ValueTask<Slice>(claim)).Code));
+        Assert.True(InMemoryClient.Take(other).IsHeld);
+        Assert.False(tooLarge.IsCompleted);
     }
 
     [Fact]

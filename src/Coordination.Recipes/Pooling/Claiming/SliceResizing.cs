@@ -179,6 +179,11 @@ internal sealed class SliceResizing(
             slice.Take(after);
             return true;
         }
+        catch (OperationCanceledException)
+        {
+            slice.MayBeResized = true; // Cancelling stops the waiting, not the write.
+            throw;
+        }
         catch (RequestRejectedException busy) when (PassingRefusal.Is(busy))
         {
             await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);

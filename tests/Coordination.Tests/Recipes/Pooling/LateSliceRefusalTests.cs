@@ -29,6 +29,20 @@ public sealed class LateSliceRefusalTests : PoolFixture
         Assert.Equal(cpu, Report().Used.CpuMillis);
     }
 
+    // After 2 s the caller stops waiting for the allocator, and so for the answer to its write.
+    [Theory, InlineData(0, false), InlineData(0, true), InlineData(2, false), InlineData(2, true)]
+    public void The_size_that_the_allocator_was_asked_for_is_unknown(int silentSeconds, bool mayRead)
+    {
+        var options = new PoolOptions { UsesAllocator = true };
+        Assert.NotNull(TryClaim(World.Connect().ResourcePool(Path, options), BuiltPool.Request("a", 1)).Slice);
+        ResourcePool pool = World.ConnectOver(_link).ResourcePool(Path, options);
+        Slice slice = Assert.IsType<Slice>(TryClaim(pool, BuiltPool.Request("a", 4)).Slice);
+
+        AssertUnknown(() => slice.ResizeAsync(BuiltPool.Cpu(6)).AsTask(), mayRead, silentSeconds);
+
+        Assert.Equal(1 + 6, Report().Used.CpuMillis);
+    }
+
     [Theory, InlineData(2), InlineData(6)]
     public void A_refusal_of_the_first_write_of_a_resize_stays_a_refusal(int cpu)
     {
@@ -53,12 +67,13 @@ public sealed class LateSliceRefusalTests : PoolFixture
 
     private static bool IsWrite(IRequest request) => request is SetDataRequest or MultiRequest;
 
-    private void AssertUnknown(Func<Task> begin, bool mayRead)
+    private void AssertUnknown(Func<Task> begin, bool mayRead, int silentSeconds = 0)
     {
         _server.LosesAnswer = IsWrite;
         _server.KeepsEvents = true;
         Task call = begin();
         Pass();
+        PassSeconds(silentSeconds);
         Assert.False(call.IsCompleted);
         _server.LosesAnswer = null;
         _server.Refuses = request => IsWrite(request) || (!mayRead && request is GetDataRequest or MultiReadRequest)

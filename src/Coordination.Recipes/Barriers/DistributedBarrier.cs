@@ -37,14 +37,14 @@ public sealed class DistributedBarrier
     /// (<see cref="ErrorCode.NoAuth"/>).</exception>
     /// <exception cref="OutcomeUnknownException">An answer was lost, and the next attempt was refused.</exception>
     public ValueTask CloseAsync(CancellationToken cancellationToken = default) =>
-        RepeatAsync(TryCloseAsync, cancellationToken);
+        RepeatAsync(CloseOnceAsync, cancellationToken);
 
     /// <summary>Opens the barrier, so that all processes that wait go on. It may be open already.</summary>
     /// <exception cref="RequestRejectedException">The client has no right to delete the znode
     /// (<see cref="ErrorCode.NoAuth"/>), or there are znodes below it (<see cref="ErrorCode.NotEmpty"/>).</exception>
     /// <exception cref="OutcomeUnknownException">An answer was lost, and the next attempt was refused.</exception>
     public ValueTask OpenAsync(CancellationToken cancellationToken = default) =>
-        RepeatAsync(TryOpenAsync, cancellationToken);
+        RepeatAsync(OpenOnceAsync, cancellationToken);
 
     /// <summary>Waits until the barrier is open; returns at once if it is.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
@@ -80,24 +80,30 @@ public sealed class DistributedBarrier
     }
 
     // Closing twice is closing. If another process closes the barrier between two openings, it was open in between.
-    private async ValueTask RepeatAsync(
-        Func<CancellationToken, ValueTask<bool>> write, CancellationToken cancellationToken) =>
-        await RepeatedCall.WriteDespiteFailuresAsync(_client, write, PassingRefusal.IsOfLook, cancellationToken)
+    private async ValueTask RepeatAsync(Func<CancellationToken, ValueTask> write, CancellationToken cancellationToken)
+    {
+        await RepeatedCall.WriteDespiteFailuresAsync(_client, WriteAsync, PassingRefusal.IsOfLook, cancellationToken)
             .ConfigureAwait(false);
 
-    /// <summary>False if the barrier is closed already.</summary>
-    private async ValueTask<bool> TryCloseAsync(CancellationToken cancellationToken)
+        async ValueTask<bool> WriteAsync(CancellationToken token)
+        {
+            await write(token).ConfigureAwait(false);
+            return true;
+        }
+    }
+
+    private async ValueTask CloseOnceAsync(CancellationToken cancellationToken)
     {
         while (true)
         {
             try
             {
                 await _client.CreateAsync(Path, cancellationToken: cancellationToken).ConfigureAwait(false);
-                return true;
+                return;
             }
             catch (RequestRejectedException closed) when (closed.Code == ErrorCode.NodeExists)
             {
-                return false;
+                return;
             }
             catch (RequestRejectedException missing) when (missing.Code == ErrorCode.NoNode)
             {
@@ -106,17 +112,15 @@ public sealed class DistributedBarrier
         }
     }
 
-    /// <summary>False if the barrier is open already.</summary>
-    private async ValueTask<bool> TryOpenAsync(CancellationToken cancellationToken)
+    private async ValueTask OpenOnceAsync(CancellationToken cancellationToken)
     {
         try
         {
             await _client.DeleteAsync(Path, cancellationToken: cancellationToken).ConfigureAwait(false);
-            return true;
         }
         catch (RequestRejectedException open) when (open.Code == ErrorCode.NoNode)
         {
-            return false;
+            // It is open already.
         }
     }
 

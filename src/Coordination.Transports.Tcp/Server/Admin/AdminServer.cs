@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using Coordination.Ensemble.Internal;
 using Microsoft.Extensions.Logging;
 
@@ -81,7 +82,8 @@ public sealed partial class AdminServer : IAsyncDisposable
         _stopping.Dispose();
     }
 
-    private void Serve(Socket socket)
+    /// <summary>Takes a connection over, and answers its request.</summary>
+    internal void Serve(Socket socket)
     {
         if (_connections.Count >= MaxConnections || !_connections.TryAdd(socket, Task.CompletedTask))
         {
@@ -94,15 +96,19 @@ public sealed partial class AdminServer : IAsyncDisposable
             _connections.TryUpdate(socket, answering, Task.CompletedTask);
     }
 
-    // The top of one connection: an error ends this connection, and nothing else. It leaves the accepting thread at
-    // once, because a snapshot takes seconds.
+    // An answer may walk the whole tree, which takes seconds. The accepting thread must not do that. Nor must the
+    // thread that polls sockets, on which a receive or a send continues if the host asks for it (Listening.IsInline).
+    private static ConfiguredTaskAwaitable ToThreadPool() =>
+        Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+
+    // The top of one connection: an error ends this connection, and nothing else.
     private async Task AnswerAsync(Socket socket)
     {
-        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         try
         {
             using var late = new CancellationTokenSource(Patience, _server.Options.TimeProvider);
             HttpRequest? request = await HttpReader.ReadAsync(socket, late.Token).ConfigureAwait(false);
+            await ToThreadPool();
             HttpAnswer answer = AdminRoutes.Answer(request, _server, _guarded);
             await SendAsync(socket, answer, hasBody: request?.Head.Method != "HEAD").ConfigureAwait(false);
             socket.Shutdown(SocketShutdown.Send);
@@ -130,8 +136,14 @@ public sealed partial class AdminServer : IAsyncDisposable
         try
         {
             await SendAsync(socket, answer.Encode(hasBody)).ConfigureAwait(false);
-            foreach (ReadOnlyMemory<byte> piece in answer.Snapshot?.Pieces() ?? [])
+            if (answer.Snapshot is not { } snapshot)
+                return;
+            await ToThreadPool();
+            foreach (ReadOnlyMemory<byte> piece in snapshot.Pieces())
+            {
                 await SendAsync(socket, piece).ConfigureAwait(false);
+                await ToThreadPool(); // The loop writes the next piece.
+            }
         }
         finally
         {

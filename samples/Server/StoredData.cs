@@ -31,23 +31,31 @@ internal sealed class StoredData
     public bool HasSeveralSources =>
         new[] { Restored is not null, Imported is not null, Salvaged.Count > 0 }.Count(static isNamed => isNamed) > 1;
 
-    /// <summary>Fills the directory.</summary>
+    /// <summary>Fills the directory, if a flag names its first content.</summary>
     /// <exception cref="IOException">The directory is not empty, or its source cannot be used.</exception>
     public async Task FillAsync(string directory, ILogger logger)
     {
+        if (!HasSource)
+            return;
+        Zxid zxid;
         if (Restored is not null)
         {
+            logger.LogInformation("Restoring {Source} into {Directory}.", Restored, directory);
             await using FileStream backup = File.OpenRead(Restored);
-            await RaftReplica.RestoreAsync(directory, backup);
+            zxid = await RaftReplica.RestoreAsync(directory, backup);
         }
         else if (Imported is not null)
         {
-            RaftReplica.ImportZooKeeper(directory, Imported, ImportedLog, logger);
+            logger.LogInformation("Importing {Source} into {Directory}.", Imported, directory);
+            zxid = RaftReplica.ImportZooKeeper(directory, Imported, ImportedLog, logger);
         }
-        else if (Salvaged.Count > 0)
+        else
         {
-            RaftReplica.SalvageReplicas(directory, Salvaged);
+            logger.LogInformation("Salvaging {Source} into {Directory}.", string.Join(", ", Salvaged), directory);
+            zxid = RaftReplica.SalvageReplicas(directory, Salvaged);
         }
+
+        logger.LogInformation("Filled {Directory} with all up to {Zxid}.", directory, zxid);
     }
 
     /// <summary>Writes a backup at each SIGHUP. A complete one replaces the last.</summary>

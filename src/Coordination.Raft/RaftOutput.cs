@@ -14,7 +14,8 @@ internal abstract record RaftOutput
     /// A write to the disk; the only output that needs it. Write its parts in their order, and the writes in the order
     /// of their numbers. Several may share one flush. When everything is durable, send the messages of
     /// <paramref name="ThenSend"/> and pass <see cref="RaftInput.Persisted"/>. If <see cref="IsEmpty"/>, there is
-    /// nothing to write, and the messages only wait for earlier writes.
+    /// nothing to write, and the messages only wait for earlier writes. While 1,024 writes are pending, the core drops
+    /// such messages, as a network may.
     /// </summary>
     /// <param name="Sequence">The number of the write. It increases by one.</param>
     /// <param name="HardState">

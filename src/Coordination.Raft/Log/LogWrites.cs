@@ -76,7 +76,9 @@ internal sealed class LogWrites
         _writtenIndex = snapshot.Index;
     }
 
-    /// <summary>The next write; null if there is nothing to write and no message can wait for the disk.</summary>
+    /// <summary>
+    /// The next write; null if there is nothing to write, and no message waits or too many writes are pending.
+    /// </summary>
     public RaftOutput.Append? Take(RaftLog log, HardState state, ReadOnlyMemory<RaftOutput.Send> thenSend)
     {
         bool hasVote = (state.Term, state.Vote) == (_written.Term, _written.Vote);

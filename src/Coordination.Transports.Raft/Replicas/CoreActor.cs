@@ -46,6 +46,7 @@ internal sealed class CoreActor(
     private readonly OwnCommands _own = new();
     private readonly ForwardedCommands _forwarded = new();
     private readonly HandOver _handOver = new(core);
+    private readonly CommitStall _stall = new(core);
     private readonly Dictionary<long, object?> _syncs = [];
     private readonly List<long> _failedSyncs = [];
     private readonly byte _self = roster.Self.ReplicaId;
@@ -122,7 +123,7 @@ internal sealed class CoreActor(
     private void Lose(byte peer)
     {
         levels.Forget(peer); // It may come back with an older version.
-        parts.Sender.Post(new SnapshotSenderMessage(peer, 0, null));
+        parts.Sender.Offer(new SnapshotSenderMessage(peer, 0, null), SnapshotSender.MostWaitingLosses);
         if (peer == core.Leader)
             BeginAgain(); // The core forgets its leader here. It may soon hear the same one again.
     }
@@ -130,6 +131,7 @@ internal sealed class CoreActor(
     private void Tick()
     {
         _hasTicked = true;
+        _stall.Tick();
         parts.Links.Tick(core, _self, parts.Peers);
         exchanges.Ask(core, parts.Peers);
         levels.Tick();
@@ -235,7 +237,7 @@ internal sealed class CoreActor(
 
     private void Take(byte peer, PeerMessage.Commands forwarded)
     {
-        if (core.Role != RaftRole.Leader || core.Term != forwarded.Term)
+        if (core.Role != RaftRole.Leader || core.Term != forwarded.Term || _stall.IsLong)
             return; // The sender will find the leader, and start again there.
         ReadOnlyMemory<Proposal> commands = _forwarded.Take(peer, forwarded);
         CommandEntry.SetTime(commands.Span, time.GetUtcNow().ToUnixTimeMilliseconds());

@@ -20,7 +20,7 @@ internal static class FirstCore
             MostBytesKeptForMembers = options.Snapshots.BytesKeptForMembers,
             IsAlone = isAlone,
 
-            // ReplicaLog limits the pending commands of each replica's own clients instead.
+            // ReplicaLog limits the pending commands of each replica's own clients instead. See CommitStall too.
             MostUncommittedEntries = int.MaxValue,
             MostUncommittedBytes = long.MaxValue,
         };

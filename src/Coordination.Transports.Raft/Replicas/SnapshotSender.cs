@@ -20,6 +20,11 @@ internal sealed partial class SnapshotSender(
     Action<Exception> fail)
     : Actor<SnapshotSenderMessage>(scheduler, fail)
 {
+    /// <summary>
+    /// The waiting messages from which on a broken connection is not told. Its transfer then ends for lack of answers.
+    /// </summary>
+    public const int MostWaitingLosses = 1_024;
+
     // If a replica asks for nothing for this long, it is gone or a message was lost. The core then decides again.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 

@@ -1,0 +1,27 @@
+using Coordination.Raft;
+
+namespace Coordination.Transports.Raft.Replicas;
+
+/// <summary>Finds out that a replica has had uncommitted entries for long, and has committed none of them.</summary>
+/// <remarks>
+/// A member whose disk hangs still answers heartbeats. So a leader can keep its majority for days, and commit nothing.
+/// The clients of its followers ask for sessions again and again, and give up. A follower forgets such commands, so its
+/// own limits do not bound the leader's log. The leader takes no more of them instead, and the followers repeat those
+/// that still matter. Only the core's thread uses this class.
+/// </remarks>
+internal sealed class CommitStall(RaftCore core)
+{
+    /// <summary>The length from which on a stall counts: 10 s by default, the usual time-out of a session.</summary>
+    public const int LongTicks = 10 * Standing.PatienceTicks;
+
+    private long _commit;
+    private long _ticks;
+
+    public bool IsLong => _ticks >= LongTicks && core.Commit == _commit;
+
+    public void Tick()
+    {
+        _ticks = core.Commit == _commit && core.Commit < core.LastIndex ? _ticks + 1 : 0;
+        _commit = core.Commit;
+    }
+}

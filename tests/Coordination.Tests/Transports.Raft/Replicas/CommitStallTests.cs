@@ -1,0 +1,50 @@
+using Coordination.Testing;
+using Coordination.Testing.Contracts;
+using Coordination.Transports;
+using Coordination.Transports.Raft.Replicas;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>One member is down, and the disk of the follower hangs. The leader keeps its majority.</summary>
+public sealed class CommitStallTests
+{
+    private const int AttemptMs = 2_000;
+    private const int Attempts = 50;
+
+    [Fact]
+    public Task Clients_that_give_up_do_not_fill_the_log_and_writes_go_on_afterwards() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        (byte leader, byte follower) = (world.Leader, (byte)((world.Leader % 3) + 1));
+        await world.StopAsync(follower);
+        TimeSpan delay = TimeSpan.Zero;
+        world.WritesOn = new DiskQueue(simulation.TimeProvider, () => delay);
+        world.Start(follower, 1, 2, 3);
+        await world.PassAsync(1_000);
+        await world.StopAsync((byte)((follower % 3) + 1));
+        long before = Figure("raft_stable");
+
+        delay = TimeSpan.FromMilliseconds((Attempts + 1) * AttemptMs);
+        for (int i = 0; i < Attempts; i++)
+        {
+            using ITransportConnection attempt =
+                world.TransportOf(follower).Open(new BareConnection(simulation.TimeProvider));
+            attempt.Connect(new ConnectRequest(SessionId.None, default, 10_000, Zxid.None, AcceptsReadOnly: false));
+            await world.PassAsync(AttemptMs);
+        }
+
+        double attemptsBeforeStall = (CommitStall.LongTicks * world.Tick).TotalMilliseconds / AttemptMs;
+        Assert.Equal(leader, world.Leader);
+        Assert.InRange(Figure("raft_stable") - before, 1, attemptsBeforeStall + 1);
+        delay = TimeSpan.Zero;
+        await using (CoordinationClient client = await world.ConnectAsync("waiting", follower))
+            await client.CreateAsync("/afterwards");
+        Assert.Equal(leader, world.Leader);
+        await world.StopAllAsync();
+
+        long Figure(string name) =>
+            world.Replicas[leader].Ensemble.ReplicaFigures().Single(figure => figure.Key == name).Value;
+    });
+}

@@ -4,8 +4,8 @@ namespace Coordination.Work;
 
 /// <summary>
 /// Threads of the library for items that may block: callbacks of the application on a token that reports a loss, and
-/// the creation of connections. If no thread is free, a new one starts, so no item waits for another or for the
-/// application's thread pool. Idle threads end.
+/// the creation of connections. If no thread is free, a new one starts. So no item waits for the application's thread
+/// pool, and without <see cref="Most"/> none waits for another. Idle threads end.
 /// </summary>
 /// <remarks>
 /// Only one thread starts at a time. When it runs, it starts the next one if items still wait. So a thousand short

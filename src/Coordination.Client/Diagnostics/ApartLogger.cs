@@ -38,8 +38,8 @@ internal sealed class ApartLogger : ILogger, IThreadPoolWorkItem
 
     /// <summary>
     /// True if the logger cannot be asked on this thread. Its filter is the application's code, and runs later with the
-    /// line. The threads of a server's sockets and of a replica ask it all the same: each client causes lines for
-    /// debugging, and to hand over a line that nobody wants costs far more than a filter.
+    /// line. The threads of a server and of a replica ask it all the same: each client causes lines for debugging, and
+    /// to hand over a line that nobody wants costs far more than a filter.
     /// </summary>
     public bool IsEnabled(LogLevel logLevel) =>
         _isAlways || OwnThread.Shared.IsCurrent || _logger.IsEnabled(logLevel);

@@ -62,7 +62,7 @@ internal sealed partial class Delivery(EnsembleConnection connection, IConnectio
 
     /// <summary>
     /// Lets another thread deliver. A client in this process continues its callers on the thread pool anyway, and pumps
-    /// its connection if that is full.
+    /// its connection if the pool is full.
     /// </summary>
     public void Post() => (_paced is null ? State.Scheduler : State.Deliveries).Post(connection);
 

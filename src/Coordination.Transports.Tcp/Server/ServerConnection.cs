@@ -5,6 +5,7 @@ using Coordination.Ensemble.Connections;
 using Coordination.Ensemble.Internal;
 using Coordination.Requests;
 using Coordination.Transports.Tcp.Streams;
+using Coordination.Work;
 
 namespace Coordination.Transports.Tcp.Server;
 
@@ -184,6 +185,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
 
     void ISendOwner.OnDrained()
     {
+        using SharedThread.Marking shared = SharedThread.MarkForNow(); // Deliveries wait for the gate.
         bool resumes;
         lock (_sends.Gate)
         {
@@ -274,6 +276,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
     // Takes every complete frame. False if there is no room for more: then the gate for reading is shut.
     private bool Take()
     {
+        using SharedThread.Marking shared = SharedThread.MarkForNow(); // Deliveries wait for the gate.
         using Burst burst = _server.Ensemble.BeginBurst();
         long now = Now();
         int frames = 0;

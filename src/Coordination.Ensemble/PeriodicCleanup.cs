@@ -31,7 +31,7 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
         _logger = state.Logger;
         _time = state.Options.TimeProvider;
         _ticks = new RecurringWork(
-            "expire sessions", _time, TimeSpan.FromMilliseconds(state.Sessions.TickMs), _logger, Tick, isUrgent: true);
+            "expire sessions", _time, TimeSpan.FromMilliseconds(state.Sessions.TickMs), _logger, Tick, isShort: true);
         _reaper = new Reaper(state);
     }
 

@@ -5,9 +5,10 @@ namespace Coordination.Ensemble.Internal;
 
 /// <summary>
 /// Work that a timer repeats, one run at a time. A run is left out if the one before it has not finished. A run that
-/// fails is logged, and the next one tries again. An exception that left the timer would end the process.
+/// fails is logged, and the next one tries again. An exception that left the timer would end the process. On real time
+/// no run waits for the application's thread pool.
 /// </summary>
-internal sealed partial class RecurringWork : IAsyncDisposable
+internal sealed partial class RecurringWork : IAsyncDisposable, IThreadPoolWorkItem
 {
     private readonly string _name;
     private readonly Action _run;
@@ -15,7 +16,10 @@ internal sealed partial class RecurringWork : IAsyncDisposable
     private readonly RareLine _failures;
     private readonly TimeSpan _interval;
     private readonly ITimer _timer;
-    private int _isRunning;
+    private readonly bool _runsApart;
+    private readonly Lock _gate = new();
+    private bool _isRunning;
+    private Completion<bool>? _ended;
 
     /// <summary>Starts the timer. The first run is one interval away.</summary>
     /// <param name="name">What it does, for the log.</param>
@@ -23,19 +27,18 @@ internal sealed partial class RecurringWork : IAsyncDisposable
     /// <param name="interval">The time between two runs.</param>
     /// <param name="logger">The log for failures.</param>
     /// <param name="run">One run.</param>
-    /// <param name="isUrgent">Whether it is short, and must not wait for the application's thread pool.</param>
+    /// <param name="isShort">Whether it may run on the thread of all timers, and needs none of its own.</param>
     public RecurringWork(
-        string name, TimeProvider time, TimeSpan interval, ILogger logger, Action run, bool isUrgent = false)
+        string name, TimeProvider time, TimeSpan interval, ILogger logger, Action run, bool isShort = false)
     {
         _name = name;
         _run = run;
         _interval = interval;
         _logger = logger;
         _failures = new RareLine(time, RareLine.Usual);
-        TimerCallback callback = static self => ((RecurringWork)self!).Run(); // Not null: handed over here.
-        _timer = isUrgent
-            ? time.CreateOwnTimer(callback, this, interval, interval)
-            : time.CreateTimer(callback, this, interval, interval);
+        _runsApart = !isShort && time.IsReal();
+        _timer = time.CreateOwnTimer(
+            static self => ((RecurringWork)self!).Begin(), this, interval, interval); // Not null: handed over here.
     }
 
     /// <summary>Brings the next run forward, unless the interval is shorter.</summary>
@@ -45,12 +48,40 @@ internal sealed partial class RecurringWork : IAsyncDisposable
             _timer.Change(pause, _interval);
     }
 
-    public ValueTask DisposeAsync() => _timer.DisposeAsync();
+    /// <summary>Stops the timer, and waits for a run that has begun.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await _timer.DisposeAsync().ConfigureAwait(false);
+        Completion<bool>? ended = null;
+        lock (_gate)
+        {
+            if (_runsApart && _isRunning && _ended is null)
+                _ended = ended = new Completion<bool>(WorkScheduler.ThreadPool);
+        }
+
+        if (ended is not null)
+            await ended.Task.ConfigureAwait(false);
+    }
+
+    void IThreadPoolWorkItem.Execute() => Run();
+
+    private void Begin()
+    {
+        lock (_gate)
+        {
+            if (_isRunning)
+                return;
+            _isRunning = true;
+        }
+
+        if (_runsApart)
+            WorkScheduler.ThreadPool.PostApart(this);
+        else
+            Run();
+    }
 
     private void Run()
     {
-        if (Interlocked.Exchange(ref _isRunning, 1) != 0)
-            return;
         try
         {
             _run();
@@ -62,7 +93,11 @@ internal sealed partial class RecurringWork : IAsyncDisposable
         }
         finally
         {
-            Volatile.Write(ref _isRunning, 0);
+            lock (_gate)
+            {
+                _isRunning = false;
+                _ended?.TrySetResult(true);
+            }
         }
     }
 }

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using System.Threading.Tasks.Sources;
 using Coordination.Transports.Tcp.Client.Polling;
+using Coordination.Transports.Tcp.Streams;
 using Coordination.Work;
 
 namespace Coordination.Transports.Tcp.Client;

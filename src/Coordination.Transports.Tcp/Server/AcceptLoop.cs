@@ -90,7 +90,11 @@ internal sealed class AcceptLoop(
     {
         try
         {
-            await time.DelayAsync(pause, stopping).ConfigureAwait(false);
+            // A delay would continue on the thread pool, which may be full.
+            if (IsPolled && time.IsReal())
+                await BlockingWork.RunAsync(() => stopping.WaitHandle.WaitOne(pause)).ConfigureAwait(false);
+            else
+                await time.DelayAsync(pause, stopping).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {

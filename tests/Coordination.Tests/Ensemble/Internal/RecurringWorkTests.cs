@@ -34,6 +34,26 @@ public sealed class RecurringWorkTests
     }
 
     [Fact]
+    public async Task On_real_time_disposing_waits_for_a_run_that_has_begun()
+    {
+        var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var mayEnd = new ManualResetEventSlim();
+        var work = new RecurringWork("wait", TimeProvider.System, TimeSpan.FromMilliseconds(1), _logger, () =>
+        {
+            begun.SetResult();
+            mayEnd.Wait();
+        });
+        await begun.Task;
+
+        ValueTask disposing = work.DisposeAsync();
+
+        Assert.False(disposing.IsCompleted);
+        mayEnd.Set();
+        await disposing;
+        Assert.Empty(_logger.Lines); // A second run would have failed.
+    }
+
+    [Fact]
     public async Task A_run_that_falls_due_while_another_is_at_work_is_left_out()
     {
         int runs = 0;

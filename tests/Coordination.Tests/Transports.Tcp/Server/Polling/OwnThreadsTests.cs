@@ -16,6 +16,7 @@ public sealed class OwnThreadsTests
     private const int Cork = 3; // TCP_CORK (tcp(7)).
     private const int Large = 1_000_000;
     private const int Reads = 30;
+    private const int PatienceMs = 30_000;
     private const int Watchers = 20; // More than one round of deliveries.
     private const int Changes = 600; // More than one delivery hands over, and than is replayed at once.
 
@@ -55,6 +56,16 @@ public sealed class OwnThreadsTests
         await CoordinationClient.ConnectAsync(replica.Transport); // It serves now.
         var options = new CoordinationServerOptions { EndPoint = new(IPAddress.Loopback, 0), UsesOwnThreads = true };
         WatchWithFullPool(CoordinationServer.Start(replica.Ensemble, options).EndPoint);
+    }
+
+    [Theory, InlineData("accept"), InlineData("sweep"), InlineData("reap")]
+    public async Task A_full_pool_delays_no_work_of_a_timer(string work)
+    {
+        TestScale.SkipIfQuick();
+        if (OwnProcess.Told is not [string told])
+            await OwnProcess.RunAsync([work], TestContext.Current.CancellationToken);
+        else if (told == work)
+            WaitWithFullPool(work switch { "accept" => AcceptAfterFailure, "sweep" => CloseSilentSocket, _ => Reap });
     }
 
     [Fact]
@@ -116,6 +127,53 @@ public sealed class OwnThreadsTests
 
     private static int XidOf(byte[] frame) => BinaryPrimitives.ReadInt32BigEndian(frame);
 
+    private static void WaitWithFullPool(Action wait)
+    {
+        using var full = new FullPool();
+        wait();
+        Assert.True(full.IsFull);
+    }
+
+    private static void AcceptAfterFailure()
+    {
+        var listener = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        listener.Bind(new IPEndPoint(IPAddress.IPv6Loopback, 0)); // It does not listen yet, so that accepting fails.
+        var failed = new ManualResetEventSlim();
+        var loop = new AcceptLoop(listener, TimeProvider.System, static one => one.Dispose(), (_, _) => failed.Set())
+        {
+            IsPolled = true,
+        };
+        _ = loop.RunAsync(CancellationToken.None);
+        Assert.True(failed.Wait(PatienceMs));
+
+        listener.Listen();
+        using Socket client = Dial((IPEndPoint)listener.LocalEndPoint!); // Not null: it is bound.
+
+        Assert.Equal(0, client.Receive(new byte[1]));
+    }
+
+    private static void CloseSilentSocket()
+    {
+        TcpWorld world = TcpWorld.Start(options => options.HandshakeTimeout = TimeSpan.FromMilliseconds(100));
+
+        using Socket client = Dial(world.Server.EndPoint);
+
+        Assert.Equal(0, client.Receive(new byte[1]));
+    }
+
+    private static void Reap()
+    {
+        TcpWorld world = TcpWorld.Start(configureEnsemble: options => options.ReapInterval = TimeSpan.FromSeconds(0.1));
+        using Socket client = Open(world.Server.EndPoint);
+        Ask(client, FrameOf(new CreateRequest("/box", default, Acl.Open, CreateMode.Container)));
+        Ask(client, FrameOf(new CreateRequest("/box/a", default, Acl.Open, CreateMode.Persistent)));
+        Ask(client, FrameOf(new GetDataRequest("/box", Watch: true)));
+
+        Ask(client, FrameOf(new DeleteRequest("/box/a", -1)));
+
+        Assert.Equal(SpecialXid.Notification, XidOf(ReceiveFrame(client)));
+    }
+
     private static byte[] FrameOf<T>(T request)
         where T : struct, IRequest
     {
@@ -124,10 +182,16 @@ public sealed class OwnThreadsTests
         return writer.WrittenSpan.ToArray();
     }
 
+    private static Socket Dial(IPEndPoint server)
+    {
+        var client = new Socket(SocketType.Stream, ProtocolType.Tcp) { ReceiveTimeout = PatienceMs };
+        client.Connect(server);
+        return client;
+    }
+
     private static Socket Open(IPEndPoint server)
     {
-        var client = new Socket(SocketType.Stream, ProtocolType.Tcp) { ReceiveTimeout = 30_000 };
-        client.Connect(server);
+        Socket client = Dial(server);
         using var greeting = new JuteWriter();
         HandshakeCodec.Write(greeting, new ConnectFrame(
             new ConnectRequest(SessionId.None, default, 30_000, Zxid.None, AcceptsReadOnly: false)));

@@ -1,6 +1,6 @@
-using Coordination.Transports.Tcp.Client;
+using Coordination.Transports.Tcp.Streams;
 
-namespace Coordination.Tests.Transports.Tcp.Client;
+namespace Coordination.Tests.Transports.Tcp.Streams;
 
 public sealed class BlockingWorkTests
 {

@@ -1,7 +1,7 @@
 using System.Threading.Tasks.Sources;
 using Coordination.Work;
 
-namespace Coordination.Transports.Tcp.Client;
+namespace Coordination.Transports.Tcp.Streams;
 
 /// <summary>
 /// Work that blocks a thread of the library. It begins only when it is awaited, and the awaiting code continues on that

@@ -62,22 +62,25 @@ public sealed class SpareThreadsTests
         const int Items = 1_000;
         var spare = new SpareThreads(longestIdle: Timeout.InfiniteTimeSpan) { Most = 2 };
         ConcurrentQueue<(Thread Thread, bool IsShared)> runs = [];
-        var arePosted = new ManualResetEventSlim();
+        var begun = new SemaphoreSlim(0);
+        var mayEnd = new ManualResetEventSlim();
         var left = new CountdownEvent(Items);
         var item = new Item(() =>
         {
-            arePosted.Wait(CancellationToken.None);
+            begun.Release();
+            mayEnd.Wait(CancellationToken.None);
             runs.Enqueue((Thread.CurrentThread, SharedThread.IsCurrent));
-            Thread.Yield();
             left.Signal();
         });
 
         for (int i = 0; i < Items; i++)
             spare.Post(item);
-        arePosted.Set();
+        begun.Wait(Stop);
+        begun.Wait(Stop);
+        mayEnd.Set();
         left.Wait(Stop);
 
-        Assert.InRange(runs.Distinct().Count(), 1, 2);
+        Assert.Equal(2, runs.Distinct().Count());
         Assert.All(runs, static run => Assert.True(run.IsShared));
     }
 

@@ -18,7 +18,7 @@ internal sealed class LatencyHistogram
     private long _most;
 
     /// <summary>How many durations were added.</summary>
-    public long Count => _buckets.Sum();
+    public long Count => Sum(_buckets);
 
     /// <summary>Adds the same duration a number of times.</summary>
     /// <remarks>
@@ -41,7 +41,7 @@ internal sealed class LatencyHistogram
     public LatencySummary Read()
     {
         long[] buckets = [.. _buckets];
-        long count = buckets.Sum();
+        long count = Sum(buckets);
         if (count == 0)
             return LatencySummary.Empty;
         long most = Interlocked.Read(ref _most);
@@ -77,4 +77,7 @@ internal sealed class LatencyHistogram
         int shift = BitOperations.Log2((ulong)timestamps) - BitsInDoubling;
         return ((shift + 1) << BitsInDoubling) + ((int)(timestamps >> shift) & (BucketsInDoubling - 1));
     }
+
+    // Without a selector, the first sum loads an assembly. A process without a free handle could not answer mntr then.
+    private static long Sum(long[] buckets) => buckets.Sum(static one => one);
 }

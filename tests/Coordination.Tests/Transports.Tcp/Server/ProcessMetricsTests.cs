@@ -26,8 +26,8 @@ public sealed class ProcessMetricsTests
             Assert.InRange(Assert.NotNull(read), open.Count, most);
     }
 
-    [Fact]
-    public async Task A_server_without_a_free_handle_answers()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task A_server_without_a_free_handle_answers(bool wasAskedBefore)
     {
         if (!File.Exists("/usr/bin/prlimit"))
             throw TestPlatform.Needs("Linux with prlimit");
@@ -38,7 +38,7 @@ public sealed class ProcessMetricsTests
             await using RawClient asking = await RawClient.DialAsync(endPoint);
 
             // Connections are accepted in order, so the first one has its handle after this.
-            await RawClient.AskAsync(endPoint, "mntr");
+            await RawClient.AskAsync(endPoint, wasAskedBefore ? "mntr" : "ruok");
             using Process limit = Process.Start("/usr/bin/prlimit", ["--pid", $"{server.Id}", "--nofile=3:"]);
             await limit.WaitForExitAsync();
             Assert.Equal(0, limit.ExitCode);

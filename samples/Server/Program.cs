@@ -43,6 +43,7 @@ if (flags.TlsServer is { } tls)
 try
 {
     ILogger log = logs.CreateLogger<StoredData>();
+    (flags.Ensemble as RaftReplicaOptions)?.Validate(); // Filling may take minutes.
     if (flags.Stored.HasSource)
         ClientPorts.RequireFree(flags); // Once the replica has started, the directory cannot be filled again.
     if (flags.Ensemble is RaftReplicaOptions durable)

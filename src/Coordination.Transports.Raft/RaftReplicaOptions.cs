@@ -69,8 +69,12 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// </summary>
     public bool AutoJoin { get; set; }
 
-    /// <summary>Checks the options of this class. The ensemble checks those of the base class.</summary>
-    internal void Validate()
+    /// <summary>
+    /// Checks the options of this class, as <see cref="RaftReplica.Start"/> does. Call it before a long restore or
+    /// import. <see cref="EnsembleOptionsValidator"/> checks those of the base class.
+    /// </summary>
+    /// <exception cref="OptionsValidationException">An option is out of range, or contradicts another.</exception>
+    public void Validate()
     {
         var faults = new ValidateOptionsResultBuilder();
         if (string.IsNullOrWhiteSpace(Directory))

@@ -66,6 +66,19 @@ public sealed class RepeatedRestorationTests : IDisposable
     }
 
     [Fact]
+    public async Task A_server_restores_nothing_if_its_flags_contradict_each_other()
+    {
+        await SaveAsync();
+
+        SampleRun run = await SampleRun.OfAsync("Server", TestContext.Current.CancellationToken,
+            "--data", Data, "--restore", BackupFile, "--client-port", "0", "--id", "2", "--peers", "1=127.0.0.1:1");
+
+        Assert.Equal(2, run.ExitCode);
+        Assert.Contains("--peers", Assert.Single(run.Errors.TrimEnd().Split('\n')), StringComparison.Ordinal);
+        Assert.False(Directory.Exists(Data));
+    }
+
+    [Fact]
     public async Task The_refusal_says_that_a_directory_without_a_cluster_may_be_emptied()
     {
         await SaveAsync();

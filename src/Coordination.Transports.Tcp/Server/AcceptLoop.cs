@@ -86,15 +86,16 @@ internal sealed class AcceptLoop(
         }
     }
 
-    private async ValueTask PauseAsync(TimeSpan pause, CancellationToken stopping)
+    // A delay would continue on the thread pool, which may be full. So could an async method around the blocking work.
+    private ValueTask PauseAsync(TimeSpan pause, CancellationToken stopping) => IsPolled && time.IsReal()
+        ? BlockingWork.RunAsync(() => stopping.WaitHandle.WaitOne(pause))
+        : DelayAsync(pause, stopping);
+
+    private async ValueTask DelayAsync(TimeSpan pause, CancellationToken stopping)
     {
         try
         {
-            // A delay would continue on the thread pool, which may be full.
-            if (IsPolled && time.IsReal())
-                await BlockingWork.RunAsync(() => stopping.WaitHandle.WaitOne(pause)).ConfigureAwait(false);
-            else
-                await time.DelayAsync(pause, stopping).ConfigureAwait(false);
+            await time.DelayAsync(pause, stopping).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {

@@ -62,6 +62,8 @@ public sealed class OwnThreadsTests
     public async Task A_full_pool_delays_no_work_of_a_timer(string work)
     {
         TestScale.SkipIfQuick();
+        if (!OperatingSystem.IsLinux())
+            throw TestPlatform.Needs("Linux");
         if (OwnProcess.Told is not [string told])
             await OwnProcess.RunAsync([work], TestContext.Current.CancellationToken);
         else if (told == work)
@@ -136,8 +138,8 @@ public sealed class OwnThreadsTests
 
     private static void AcceptAfterFailure()
     {
-        var listener = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        listener.Bind(new IPEndPoint(IPAddress.IPv6Loopback, 0)); // It does not listen yet, so that accepting fails.
+        var listener = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        listener.Bind(new IPEndPoint(IPAddress.Loopback, 0)); // It does not listen yet, so that accepting fails.
         var failed = new ManualResetEventSlim();
         var loop = new AcceptLoop(listener, TimeProvider.System, static one => one.Dispose(), (_, _) => failed.Set())
         {

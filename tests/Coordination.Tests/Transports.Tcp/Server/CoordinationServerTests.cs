@@ -162,7 +162,10 @@ public sealed class CoordinationServerTests
     public async Task Who_keeps_the_server_busy_from_the_first_byte_on_keeps_nobody_out(bool usesOwnThreads)
     {
         using var accepting = new HeldTime();
-        using var busy = new HeldLogger(4013); // MalformedFrame
+        using var busy = new HeldLogger(4013) // MalformedFrame
+        {
+            HeldFilter = usesOwnThreads ? null : Microsoft.Extensions.Logging.LogLevel.Warning,
+        };
         await using TcpWorld world = TcpWorld.Start(o =>
         {
             o.UsesOwnThreads = usesOwnThreads;

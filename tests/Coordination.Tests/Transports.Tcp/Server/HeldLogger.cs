@@ -11,6 +11,9 @@ internal sealed class HeldLogger(int held) : ILoggerFactory, ILogger
     /// <summary>Ends when somebody is kept.</summary>
     public Task IsHeld => _isHeld.Task;
 
+    /// <summary>A level whose filter keeps its caller too. The filter runs on the thread that logs.</summary>
+    public LogLevel? HeldFilter { get; init; }
+
     public void Release() => _released.Set();
 
     public ILogger CreateLogger(string categoryName) => this;
@@ -20,7 +23,12 @@ internal sealed class HeldLogger(int held) : ILoggerFactory, ILogger
     public IDisposable? BeginScope<TState>(TState state)
         where TState : notnull => null;
 
-    public bool IsEnabled(LogLevel logLevel) => true;
+    public bool IsEnabled(LogLevel logLevel)
+    {
+        if (logLevel == HeldFilter)
+            Hold();
+        return true;
+    }
 
     public void Log<TState>(
         LogLevel logLevel,
@@ -29,15 +37,19 @@ internal sealed class HeldLogger(int held) : ILoggerFactory, ILogger
         Exception? exception,
         Func<TState, Exception?, string> formatter)
     {
-        if (eventId.Id != held)
-            return;
-        _isHeld.TrySetResult();
-        _released.Wait();
+        if (eventId.Id == held)
+            Hold();
     }
 
     public void Dispose()
     {
         _released.Set();
         _released.Dispose();
+    }
+
+    private void Hold()
+    {
+        _isHeld.TrySetResult();
+        _released.Wait();
     }
 }

@@ -22,6 +22,20 @@ public sealed class ApplicationCodeTests
     }
 
     [Fact]
+    public async Task On_the_pool_a_logger_that_blocks_does_not_hold_its_connection()
+    {
+        using var logger = new HeldLogger(4013); // MalformedFrame
+        await using TcpWorld world = TcpWorld.Start(o => (o.UsesOwnThreads, o.LoggerFactory) = (false, logger));
+        await using RawClient client = await RawClient.OpenAsync(world.Server.EndPoint);
+
+        await client.SendAsync(new byte[] { 255, 255, 255, 255 });
+        await logger.IsHeld;
+
+        Assert.Null(await client.ReadFrameAsync());
+        logger.Release();
+    }
+
+    [Fact]
     public async Task A_logger_that_blocks_keeps_no_client_waiting()
     {
         using var logger = new HeldLogger(4013); // MalformedFrame

@@ -55,7 +55,7 @@ internal sealed class StoredData
             zxid = RaftReplica.SalvageReplicas(directory, Salvaged);
         }
 
-        logger.LogInformation("Filled {Directory} with all up to {Zxid}.", directory, zxid);
+        logger.LogInformation("Filled {Directory}. The last zxid is {Zxid}.", directory, zxid);
     }
 
     /// <summary>Writes a backup at each SIGHUP. A complete one replaces the last.</summary>

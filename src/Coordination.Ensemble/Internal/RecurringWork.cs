@@ -27,7 +27,7 @@ internal sealed partial class RecurringWork : IAsyncDisposable, IThreadPoolWorkI
     /// <param name="interval">The time between two runs.</param>
     /// <param name="logger">The log for failures.</param>
     /// <param name="run">One run.</param>
-    /// <param name="isShort">Whether it may run on the thread of all timers, and needs none of its own.</param>
+    /// <param name="isShort">Whether a run is short enough for the thread that all timers share.</param>
     public RecurringWork(
         string name, TimeProvider time, TimeSpan interval, ILogger logger, Action run, bool isShort = false)
     {

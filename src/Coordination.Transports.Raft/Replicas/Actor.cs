@@ -53,7 +53,7 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
     }
 
     /// <summary>
-    /// Sends a message that its sender repeats, unless too many messages wait. A disk may hang for days.
+    /// Sends a message that may be lost, unless too many messages wait. A disk may hang for days.
     /// </summary>
     /// <param name="message">The message.</param>
     /// <param name="mostWaiting">The number of waiting messages from which on it is dropped.</param>

@@ -11,7 +11,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </remarks>
 internal sealed class CommitStall(RaftCore core)
 {
-    /// <summary>The length from which on a stall counts: 10 s by default, the usual time-out of a session.</summary>
+    /// <summary>The ticks without a commit after which a leader ignores forwarded commands: 10 s by default.</summary>
     public const int LongTicks = 10 * Standing.PatienceTicks;
 
     private long _commit;

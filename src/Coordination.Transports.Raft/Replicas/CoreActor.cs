@@ -238,7 +238,7 @@ internal sealed class CoreActor(
     private void Take(byte peer, PeerMessage.Commands forwarded)
     {
         if (core.Role != RaftRole.Leader || core.Term != forwarded.Term || _stall.IsLong)
-            return; // The sender will find the leader, and start again there.
+            return; // The sender will find the leader, and start again there. After a stall it does so here.
         ReadOnlyMemory<Proposal> commands = _forwarded.Take(peer, forwarded);
         CommandEntry.SetTime(commands.Span, time.GetUtcNow().ToUnixTimeMilliseconds());
         if (!commands.IsEmpty)

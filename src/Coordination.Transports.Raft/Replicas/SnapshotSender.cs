@@ -21,7 +21,7 @@ internal sealed partial class SnapshotSender(
     : Actor<SnapshotSenderMessage>(scheduler, fail)
 {
     /// <summary>
-    /// The waiting messages from which on a broken connection is not told. Its transfer then ends for lack of answers.
+    /// If this many messages wait, the notice of a broken connection is dropped. Its transfer ends for lack of answers.
     /// </summary>
     public const int MostWaitingLosses = 1_024;
 

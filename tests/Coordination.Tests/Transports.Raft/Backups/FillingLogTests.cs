@@ -32,7 +32,7 @@ public sealed class FillingLogTests : IDisposable
 
         await new StoredData { Restored = BackupFile }.FillAsync(Data, _log);
 
-        Assert.Equal([$"Restoring {BackupFile} into {Data}.", $"Filled {Data} with all up to {saved}."], Lines);
+        Assert.Equal([$"Restoring {BackupFile} into {Data}.", $"Filled {Data}. The last zxid is {saved}."], Lines);
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class FillingLogTests : IDisposable
 
         await new StoredData { Imported = files.Folder }.FillAsync(Data, _log);
 
-        Assert.Equal([$"Importing {files.Folder} into {Data}.", $"Filled {Data} with all up to 0x65."], Lines);
+        Assert.Equal([$"Importing {files.Folder} into {Data}.", $"Filled {Data}. The last zxid is 0x65."], Lines);
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public sealed class FillingLogTests : IDisposable
 
         await new StoredData { Salvaged = [Source] }.FillAsync(Data, _log);
 
-        Assert.Equal([$"Salvaging {Source} into {Data}.", $"Filled {Data} with all up to {saved}."], Lines);
+        Assert.Equal([$"Salvaging {Source} into {Data}.", $"Filled {Data}. The last zxid is {saved}."], Lines);
     }
 
     [Fact]

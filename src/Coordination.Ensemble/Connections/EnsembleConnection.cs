@@ -237,22 +237,22 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
     /// <inheritdoc cref="Delivery.Post" />
     public void PostDelivery() => _delivery.Post();
 
-    /// <summary>
-    /// Its sink has room again, so its client reads. That is a sign of life: no ping is taken while the sink is full.
-    /// </summary>
+    /// <summary>Continues the delivery, as its sink has room again.</summary>
     public void Resume()
     {
-        lock (State.Gate)
-            Requests.RenewSession();
         if (TryEndPause())
             PostDelivery();
     }
 
-    /// <summary>Ends the pause of its delivery; false if it has ended already.</summary>
+    /// <summary>
+    /// Ends the pause of its delivery; false if it has ended already. Its sink has room again, so its client reads.
+    /// That is a sign of life: no ping is taken while the sink is full.
+    /// </summary>
     public bool TryEndPause()
     {
         lock (State.Gate)
         {
+            Requests.RenewSession();
             bool wasPaused = Outbox.IsPaused;
             Outbox.IsPaused = false;
             return wasPaused;

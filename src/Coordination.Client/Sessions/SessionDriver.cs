@@ -113,7 +113,9 @@ internal sealed partial class SessionDriver
     {
         ProveIfOverdue(now);
         bool isCommitted = !call.IsRead && CommittedWrites.IsCommitted(answer.Code);
-        _machine.Answered(now, call.SentAt, isCommitted);
+        bool isMadeUp = answer.Body is CallFailure { WasSent: false, IsRefusal: false }; // No server has heard it.
+        if (!isMadeUp)
+            _machine.Answered(now, call.SentAt, isCommitted);
         if (isCommitted && answer.Code == ErrorCode.Ok && _machine.Session is { RemembersAnswers: false })
             call.Settle(_prover, answer.Body);
         CarryOut(now);

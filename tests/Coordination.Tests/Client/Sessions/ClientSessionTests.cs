@@ -1,3 +1,4 @@
+using Coordination.Internal;
 using Coordination.Requests;
 using Coordination.Tests.Client.Scripted;
 using Coordination.Transports;
@@ -24,6 +25,22 @@ public sealed class ClientSessionTests
         Assert.False(session.IsValid);
         Assert.True(session.Lost.IsCancellationRequested);
         Assert.Equal(ConnectionState.Lost, scripted.Client.State);
+    }
+
+    [Theory, InlineData(false, 8_100), InlineData(true, 9_500)]
+    public void A_request_that_was_too_long_to_be_sent_proves_nothing(bool isRefusedByEnsemble, int provenMs)
+    {
+        ScriptedClient scripted = ScriptedClient.Connected();
+        ICoordinationSession session = scripted.Client.Session;
+        long began = scripted.Clock.GetTimestamp();
+        scripted.Clock.PassMs(1_400);
+        ValueTask<Stat> set = scripted.Client.SetAsync("/a", new byte[1]);
+
+        var failure = new CallFailure("too long", WasSent: false) { IsRefusal = isRefusedByEnsemble };
+        scripted.Server.AnswerLast<SetDataRequest>(20, failure, ErrorCode.BadArguments);
+
+        scripted.Fails<RequestRejectedException, Stat>(set);
+        Assert.Equal(provenMs, scripted.Clock.GetElapsedTime(began, session.ValidUntil).TotalMilliseconds);
     }
 
     [Fact]

@@ -16,10 +16,10 @@ internal sealed class TreeListing
     private readonly List<ListedZnode> _znodes = [];
     private readonly List<ZPath> _vanished = [];
     private readonly List<(ZPath Path, ErrorCode Code)> _refused = [];
-    private readonly bool _needsRoot;
+    private readonly bool _isWhole; // It must have every znode, also the root.
     private bool _isReadOneByOne;
 
-    private TreeListing(ZPath root, bool needsRoot) => (Root, _needsRoot) = (root, needsRoot);
+    private TreeListing(ZPath root, bool isWhole) => (Root, _isWhole) = (root, isWhole);
 
     public ZPath Root { get; }
 
@@ -32,7 +32,7 @@ internal sealed class TreeListing
     /// </summary>
     public IReadOnlyList<ZPath> Vanished => _vanished;
 
-    /// <summary>Whether the listing stopped, because there were too many znodes.</summary>
+    /// <summary>Whether the listing stopped, because there were too many znodes or nobody needs it.</summary>
     public bool IsCutShort { get; private set; }
 
     /// <summary>If the root is missing: it did not exist after this change. Null if unknown.</summary>
@@ -47,32 +47,33 @@ internal sealed class TreeListing
     public bool Shows(ZPath path, long number) =>
         _eventsBefore.TryGetValue(path.Value, out long before) && number <= before;
 
-    /// <summary>Reads a znode alone, or with its subtree.</summary>
-    /// <param name="core">The client.</param>
-    /// <param name="root">The ensemble's path.</param>
-    /// <param name="isRecursive">Whether to read the subtree too.</param>
-    /// <param name="most">The number of znodes after which it stops.</param>
-    /// <param name="needsRoot">Whether it is an error if the client cannot read the root of a subtree.</param>
+    /// <summary>Reads all znodes of a stream. It stops if the stream ends.</summary>
     /// <exception cref="CoordinationException">The root could not be read.</exception>
     /// <exception cref="ObjectDisposedException">The client has ended.</exception>
-    public static async ValueTask<TreeListing> ReadAsync(
-        ClientCore core, ZPath root, bool isRecursive, int most, bool needsRoot)
-    {
-        var listing = new TreeListing(root, needsRoot);
-        if (isRecursive)
-            await listing.ReadTreeAsync(core, most).ConfigureAwait(false);
-        else
-            await listing.ReadOneAsync(core).ConfigureAwait(false);
-        listing._znodes.Sort(static (left, right) => left.Path.CompareTo(right.Path));
-        return listing;
-    }
+    public static ValueTask<TreeListing> ReadWholeAsync(ClientCore core, WatchStream stream) =>
+        new TreeListing(stream.FullPath, isWhole: true).ReadAsync(core, stream.IsRecursive, _ => stream.Watch is null);
+
+    /// <summary>Reads the znodes of a watch. It stops if there are more than <paramref name="most"/>.</summary>
+    /// <inheritdoc cref="ReadWholeAsync" path="/exception" />
+    public static ValueTask<TreeListing> ReadAtMostAsync(ClientCore core, SharedWatch watch, int most) =>
+        new TreeListing(watch.Path, isWhole: false).ReadAsync(core, watch.IsRecursive, known => known > most);
 
     /// <summary>Stands in for the listing of a subtree that is too large to be read.</summary>
     public static async ValueTask<TreeListing> CutShortAsync(ClientCore core, ZPath root)
     {
-        var listing = new TreeListing(root, needsRoot: false) { IsCutShort = true };
+        var listing = new TreeListing(root, isWhole: false) { IsCutShort = true };
         await listing.ReadOneAsync(core).ConfigureAwait(false);
         return listing;
+    }
+
+    private async ValueTask<TreeListing> ReadAsync(ClientCore core, bool isRecursive, Func<int, bool> stopsAt)
+    {
+        if (isRecursive)
+            await ReadTreeAsync(core, stopsAt).ConfigureAwait(false);
+        else
+            await ReadOneAsync(core).ConfigureAwait(false);
+        _znodes.Sort(static (left, right) => left.Path.CompareTo(right.Path));
+        return this;
     }
 
     private async ValueTask ReadOneAsync(ClientCore core)
@@ -87,7 +88,7 @@ internal sealed class TreeListing
         Zxid = answered.Answer.Zxid;
     }
 
-    private async ValueTask ReadTreeAsync(ClientCore core, int most)
+    private async ValueTask ReadTreeAsync(ClientCore core, Func<int, bool> stopsAt)
     {
         var unread = new Queue<ZPath>([Root]);
         int attempt = 0;
@@ -101,7 +102,7 @@ internal sealed class TreeListing
             PutRefusedBack(unread, attempt);
             if (refused > 0)
                 await core.Clock.DelayAsync(WatchRetries.Delay(attempt++, core.DrawJitter())).ConfigureAwait(false);
-            IsCutShort = _znodes.Count + unread.Count > most;
+            IsCutShort = stopsAt(_znodes.Count + unread.Count);
         }
     }
 
@@ -119,7 +120,7 @@ internal sealed class TreeListing
 
     /// <summary>
     /// Reads several znodes in one request. Returns false if that is impossible: Apache ZooKeeper's multi-read lists
-    /// children without their parent's stat, or the answer would be too long.
+    /// children without their parent's stat, or the request or its answer is too long.
     /// </summary>
     private async ValueTask<bool> TryReadTogetherAsync(ClientCore core, ZPath[] batch, Queue<ZPath> unread)
     {
@@ -131,8 +132,14 @@ internal sealed class TreeListing
                 new MultiReadRequest(reads), Root, Projections.Whole, options: null, CancellationToken.None)
                 .ConfigureAwait(false);
         }
-        catch (RequestRejectedException tooLong) when (tooLong.Code == ErrorCode.MarshallingError)
+        catch (RequestRejectedException tooLong)
+            when (tooLong.Code is ErrorCode.MarshallingError or ErrorCode.BadArguments)
         {
+            return false;
+        }
+        catch (CoordinationException lost) when (lost.Code == ErrorCode.ConnectionLoss && _isWhole && batch.Length > 1)
+        {
+            _isReadOneByOne = true; // The next batch would break connections too.
             return false;
         }
         catch (CoordinationException refused) when (MayGoOn(batch[0], refused.Code, attempt: 0))
@@ -164,9 +171,16 @@ internal sealed class TreeListing
         ];
         for (int i = 0; i < batch.Length; i++)
         {
-            Answered<GetChildrenResponse> answered = await reads[i].ConfigureAwait(false);
-            Zxid = answered.Answer.Zxid;
-            NoteChildren(batch[i], answered.Answer.Code, answered.Answer.Body, answered.EventsBefore, unread);
+            try
+            {
+                Answered<GetChildrenResponse> answered = await reads[i].ConfigureAwait(false);
+                Zxid = answered.Answer.Zxid;
+                NoteChildren(batch[i], answered.Answer.Code, answered.Answer.Body, answered.EventsBefore, unread);
+            }
+            catch (CoordinationException refused) when (refused.Code == ErrorCode.ThrottledOp)
+            {
+                _refused.Add((batch[i], refused.Code)); // Too many requests wait in this client.
+            }
         }
     }
 
@@ -174,7 +188,7 @@ internal sealed class TreeListing
     {
         // A znode without read permission is still listed. After any other error its children would be missing.
         bool isKnown = code is ErrorCode.Ok or ErrorCode.NoNode
-            || (code == ErrorCode.NoAuth && (path != Root || !_needsRoot));
+            || (code == ErrorCode.NoAuth && (path != Root || !_isWhole));
         if (!isKnown)
         {
             _refused.Add((path, code));

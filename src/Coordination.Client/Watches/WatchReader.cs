@@ -59,8 +59,9 @@ internal sealed class WatchReader : IThreadPoolWorkItem
     private static async ValueTask<bool> TryReadExistingAsync(ClientCore core, WatchStream stream)
     {
         int gaps = await PassGapAsync(core, () => stream.Watch).ConfigureAwait(false);
-        TreeListing listing = await TreeListing
-            .ReadAsync(core, stream.FullPath, stream.IsRecursive, int.MaxValue, needsRoot: true).ConfigureAwait(false);
+        TreeListing listing = await TreeListing.ReadWholeAsync(core, stream).ConfigureAwait(false);
+        if (listing.IsCutShort)
+            return true; // The stream has ended.
         bool isTold = false;
         core.WithWatches(stream, (hub, told) => isTold = hub.Synchronize(told, listing, gaps));
         return isTold;
@@ -71,8 +72,7 @@ internal sealed class WatchReader : IThreadPoolWorkItem
         await PassGapAsync(core, () => watch).ConfigureAwait(false);
         TreeListing listing = isTooLong
             ? await TreeListing.CutShortAsync(core, watch.Path).ConfigureAwait(false)
-            : await TreeListing
-                .ReadAsync(core, watch.Path, watch.IsRecursive, MostCompared, needsRoot: false).ConfigureAwait(false);
+            : await TreeListing.ReadAtMostAsync(core, watch, MostCompared).ConfigureAwait(false);
         if (listing.Znodes.Count == 0)
             listing.MissingSince = await FindMissingSinceAsync(core, watch.Path).ConfigureAwait(false);
         bool isTold = false;

@@ -92,6 +92,20 @@ public sealed class SlowLinkTests
     });
 
     [Fact]
+    public Task A_subtree_is_listed_although_one_batch_takes_too_long() =>
+        FarClient.RunAsync(50_000, latency: TimeSpan.Zero, static async (writer, reader, _) =>
+    {
+        for (int i = 0; i < 100; i++)
+            await writer.EnsurePathAsync($"/large/{i}/{new string('a', 10_000)}");
+
+        int existing = await reader.WatchAsync("/large", new WatchOptions { Recursive = true, IncludeExisting = true })
+            .TakeWhile(static change => change.Type != WatchEventType.Synced)
+            .CountAsync(static change => change.Type == WatchEventType.Existing);
+
+        Assert.Equal(201, existing);
+    });
+
+    [Fact]
     public Task An_answer_that_would_cost_the_session_is_given_up() =>
         RunAsync(1, Megabyte, Megabyte / 12, static async (reader, _) =>
     {

@@ -224,6 +224,31 @@ public sealed class ExistingTests
         Assert.Equal(ErrorCode.ThrottledOp, Assert.Throws<RequestRejectedException>(reader.Read).Code);
     }
 
+    [Fact]
+    public void A_listing_ends_although_few_requests_may_wait_in_the_client()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected(o => o.MaxOutstandingRequests = o.MaxWaitingRequests = 10);
+        EventReader reader = WatchStreamTests.Armed(scripted, "/a", Tree);
+
+        AnswerAll(scripted, children: 300, isReadOneByOne: true, isRefused: _ => false);
+
+        Assert.Equal(301, reader.Read().Count(change => change.Type == WatchEventType.Existing));
+    }
+
+    [Fact]
+    public void A_listing_stops_when_its_stream_ends()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected();
+        IAsyncEnumerator<WatchEvent> stream = scripted.Client.WatchAsync("/a", Tree).GetAsyncEnumerator();
+        ValueTask<bool> armed = stream.MoveNextAsync();
+        scripted.Server.AnswerLast<AddWatchRequest>(17, EmptyResponse.Instance);
+        scripted.Finish(armed);
+
+        scripted.Finish(stream.DisposeAsync());
+
+        Assert.Equal(1, AnswerAll(scripted, children: 3_000, isReadOneByOne: false, isRefused: _ => false));
+    }
+
     /// <summary>Answers the reads of a minute for <c>/a</c> and its children, and returns their number.</summary>
     private static int AnswerAll(
         ScriptedClient scripted, int children, bool isReadOneByOne, Func<IRequest, bool> isRefused)

@@ -27,6 +27,21 @@ public sealed class FrameLimitTests
     }
 
     [Fact]
+    public async Task A_subtree_is_listed_although_its_paths_do_not_fit_into_one_request()
+    {
+        await using TcpWorld world = TcpWorld.Start(o => o.MaxFrameBytes = 1_024);
+        await using CoordinationClient client = await world.ConnectAsync();
+        for (int i = 0; i < 100; i++)
+            await client.EnsurePathAsync($"/tree/child-{i}");
+
+        int existing = await client.WatchAsync("/tree", new WatchOptions { Recursive = true, IncludeExisting = true })
+            .TakeWhile(static change => change.Type != WatchEventType.Synced)
+            .CountAsync(static change => change.Type == WatchEventType.Existing);
+
+        Assert.Equal(101, existing);
+    }
+
+    [Fact]
     public async Task An_answer_above_the_client_s_limit_is_not_sent_to_it()
     {
         await using TcpWorld world = TcpWorld.Start();

@@ -65,6 +65,15 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
     public int UnarmedStreams { get; private set; }
 
     /// <summary>
+    /// The armed streams that do not know yet whether the client may read the znode; null for none. A recursive watch
+    /// has none, as it still gets the events of readable znodes below.
+    /// </summary>
+    public List<WatchStream>? Unchecked { get; set; }
+
+    /// <summary>Whether the request that finds this out is unanswered.</summary>
+    public bool IsBeingChecked { get; set; }
+
+    /// <summary>
     /// Whether the znode itself exists, by the events that the streams have received; null if unknown. Events that wait
     /// behind a difference do not count.
     /// </summary>
@@ -101,6 +110,8 @@ internal sealed class SharedWatch(ZPath path, bool isRecursive)
         if (stream is null)
             return false;
         UnarmedStreams--;
+        if (!IsRecursive)
+            (Unchecked ??= []).Add(stream);
         return true;
     }
 

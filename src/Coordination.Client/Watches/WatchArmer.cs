@@ -86,6 +86,7 @@ internal sealed partial class WatchArmer(
             hub.FindDifference(watch);
         else if (watch.Arming == WatchArming.Armed && watch.UnarmedStreams > 0)
             ArmJoined(watch, told);
+        AskWhetherReadable(watch, attempt: 0);
     }
 
     /// <summary>The last stream of a watch has left.</summary>
@@ -155,8 +156,6 @@ internal sealed partial class WatchArmer(
         {
             watch.Arming = WatchArming.Armed;
             watch.CloseAt(answer.Zxid);
-            if (!watch.IsRecursive)
-                AskWhetherReadable(watch);
         }
 
         Settle(watch, answer.Zxid);
@@ -187,14 +186,36 @@ internal sealed partial class WatchArmer(
     }
 
     // A server arms a watch even if the client has no permission to read the znode, and then never sends it an event
-    // (CVE-2024-23944). A recursive watch still gets the events of readable znodes below. Of all reads that need the
-    // permission, the one of the ACL has the shortest answer.
-    private void AskWhetherReadable(SharedWatch watch) => pipe.Submit(new ControlCall<GetAclRequest>(
-        new GetAclRequest(watch.Path), outlivesConnection: true, answer =>
+    // (CVE-2024-23944). Of all reads that need the permission, the one of the ACL has the shortest answer.
+    private void AskWhetherReadable(SharedWatch watch, int attempt)
+    {
+        if (watch.Unchecked is null || watch.IsBeingChecked || watch.Arming != WatchArming.Armed)
+            return;
+        watch.IsBeingChecked = true;
+        pipe.Submit(new ControlCall<GetAclRequest>(
+            new GetAclRequest(watch.Path), outlivesConnection: true, answer => OnChecked(watch, answer.Code, attempt),
+            end =>
+            {
+                watch.IsBeingChecked = false;
+                if (end == CallEnd.BreaksConnections)
+                    watch.Unchecked = null; // Another attempt would break them again.
+            }));
+    }
+
+    private void OnChecked(SharedWatch watch, ErrorCode code, int attempt)
+    {
+        watch.IsBeingChecked = false;
+        if (code != ErrorCode.Ok && WatchRetries.IsDue(code, attempt))
         {
-            if (answer.Code == ErrorCode.NoAuth)
-                hub.Fail(watch, CoordinationException.For(ErrorCode.NoAuth, core.SeenPath(watch.Path)));
-        }));
+            _ = LaterAsync(attempt, () => AskWhetherReadable(watch, attempt + 1));
+            return;
+        }
+
+        bool hasKeptFailing = code != ErrorCode.Ok && WatchRetries.IsDue(code, attempt: 0);
+        if (code == ErrorCode.NoAuth || hasKeptFailing)
+            watch.Unchecked?.ForEach(stream => hub.Fail(stream, CoordinationException.For(code, stream.Path)));
+        watch.Unchecked = null;
+    }
 
     private void Send(IEnumerable<Rearming> rearmings)
     {

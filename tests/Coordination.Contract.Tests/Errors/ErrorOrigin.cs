@@ -50,7 +50,6 @@ internal sealed record ErrorOrigin(string File, ErrorCode[] Codes, OpCode[] Oper
         new(Client + "Calls/TreeDeletion.cs", [ErrorCode.NotEmpty, ErrorCode.ThrottledOp], [OpCode.Delete]),
         new(Client + "Transactions/CommitTime.cs", [ErrorCode.OperationTimeout], [OpCode.Multi]),
         new(Client + "Watches/TreeListing.cs", [ErrorCode.MarshallingError], [OpCode.MultiRead]),
-        new(Client + "Watches/WatchArmer.cs", [ErrorCode.NoAuth], [], "It ends the streams of what may not be read."),
         new(Client + "CoordinationClient.cs", [ErrorCode.AuthFailed], [], "It ends the waiting for a connection."),
     ];
 

@@ -1,4 +1,6 @@
+using Coordination.Requests;
 using Coordination.Tests.Client.Scripted;
+using Coordination.Transports;
 
 namespace Coordination.Tests.Client.Watches;
 
@@ -20,6 +22,74 @@ public sealed class UnreadableTests
         RequestRejectedException error = _world.Rejects(stream.MoveNextAsync());
 
         Assert.Equal((ErrorCode.NoAuth, "/secret"), (error.Code, error.Path?.Value));
+    }
+
+    [Fact]
+    public void So_does_a_stream_that_joins_an_older_one()
+    {
+        CoordinationClient client = _world.Connect();
+        var older = new EventReader(_world, client.WatchAsync("/secret"));
+        Assert.Equal([WatchEventType.Armed], older.ReadTypes());
+        _world.Finish(client.CreateAsync("/secret", options: Secret));
+
+        var joined = new EventReader(_world, client.WatchAsync("/secret"));
+
+        Assert.Equal(ErrorCode.NoAuth, Assert.Throws<RequestRejectedException>(joined.Read).Code);
+        Assert.Empty(older.Read());
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void The_client_asks_again_after_a_busy_server_or_a_lost_session(bool isBusy)
+    {
+        ScriptedClient scripted = ScriptedClient.Connected();
+        EventReader reader = WatchStreamTests.Armed(scripted, "/secret");
+        if (isBusy)
+        {
+            scripted.Server.AnswerLast<GetAclRequest>(20, null, ErrorCode.ThrottledOp);
+            scripted.Clock.PassMs(1_000);
+        }
+        else
+        {
+            scripted.Server.Close(CloseReason.SessionExpired);
+            scripted.Accept(session: 2);
+            scripted.Server.AnswerLast<SetWatchesRequest>(20, new SetWatchesResponse(true));
+        }
+
+        scripted.Server.AnswerLast<GetAclRequest>(20, null, ErrorCode.NoAuth);
+
+        Assert.Equal(ErrorCode.NoAuth, Assert.Throws<RequestRejectedException>(reader.Read).Code);
+    }
+
+    [Fact]
+    public void A_stream_ends_if_the_server_keeps_failing_to_say_whether_it_may_read()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected();
+        EventReader reader = WatchStreamTests.Armed(scripted, "/secret");
+
+        for (int attempt = 0; attempt < 6; attempt++, scripted.Clock.PassMs(1_001))
+        {
+            scripted.Server.AnswerPings(20);
+            scripted.Server.AnswerLast<GetAclRequest>(20, null, ErrorCode.SystemError);
+        }
+
+        Assert.Equal(ErrorCode.SystemError, Assert.ThrowsAny<CoordinationException>(reader.Read).Code);
+    }
+
+    [Fact]
+    public void A_question_that_breaks_connections_is_given_up()
+    {
+        ScriptedClient scripted = ScriptedClient.Connected();
+        WatchStreamTests.Armed(scripted, "/secret");
+
+        for (int broken = 0; broken < 3; broken++)
+        {
+            scripted.Reconnect();
+            scripted.Accept();
+            scripted.Server.AnswerLast<SetWatchesRequest>(20, new SetWatchesResponse(true));
+            scripted.Server.AnswerPings(20);
+        }
+
+        Assert.Empty(scripted.Server.SentOf<GetAclRequest>());
     }
 
     [Fact]

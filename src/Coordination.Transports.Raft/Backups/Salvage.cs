@@ -51,7 +51,9 @@ internal static class Salvage
         using DataDirectory directory = DataDirectory.OpenJoined(survivor);
         LogPosition newest = directory.Snapshots.List() is [var position, ..] ? position : default;
         RecoveredLog log = ReadLog(directory, newest.Index);
-        if (!log.Holds(newest)) // It has come from a leader, and was not installed.
+        if (log.Holds(newest)) // Loading could not fall back, as the log was read only from this snapshot on.
+            SnapshotCheck.RequireWhole(directory.Snapshots, newest);
+        else // The snapshot has come from a leader, and was not installed.
             log = ReadLog(directory, firstNeeded: 0);
         if (log.Last.Index == 0)
             throw new StorageException(StorageFault.Foreign, $"{survivor.Locate("")} has not got any data yet.");

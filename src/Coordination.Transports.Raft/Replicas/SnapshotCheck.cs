@@ -19,11 +19,15 @@ internal static class SnapshotCheck
     public static void RequireOlderWhole(SnapshotFiles files)
     {
         foreach (LogPosition position in files.List().Skip(1))
-        {
-            using IStorageFile? file = files.Open(position);
-            if (file is not null && FindFault(file) is { } fault)
-                Refuse(files.Describe(position, fault));
-        }
+            RequireWhole(files, position);
+    }
+
+    /// <summary>Checks the checksums and the end of a snapshot, if it exists.</summary>
+    public static void RequireWhole(SnapshotFiles files, LogPosition position)
+    {
+        using IStorageFile? file = files.Open(position);
+        if (file is not null && FindFault(file) is { } fault)
+            Refuse(files.Describe(position, fault));
     }
 
     /// <summary>Checks the checksums and the end of a snapshot; null if they are right. Builds no tree.</summary>

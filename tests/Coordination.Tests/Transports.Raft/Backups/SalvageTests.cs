@@ -87,6 +87,29 @@ public sealed class SalvageTests
     });
 
     [Fact]
+    public Task A_damaged_snapshot_is_refused_with_advice_that_works() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await using CoordinationClient writer = await world.ConnectAsync("writer", 1);
+        for (int i = 0; i < 300; i++)
+            await writer.CreateAsync($"/{i}", new byte[1_000]);
+        Stat last = (await writer.GetAsync("/299")).Stat;
+        await world.StopAllAsync();
+        (SimulatedDisk survivor, SimulatedDisk empty) = (world.DiskOf(1), new ReplicaUnderTest(simulation).Disk);
+        string newest = survivor.Files.Keys.Order(StringComparer.Ordinal)
+            .Last(name => name.EndsWith(".snap", StringComparison.Ordinal));
+        using (IStorageFile file = survivor.Open(newest)!) // Not null: it is listed.
+            file.Write(file.Length / 2, "damage"u8);
+
+        StorageException refused = Assert.Throws<StorageException>(() => Salvage.Fill(empty, survivor));
+        survivor.Delete(newest);
+
+        Assert.Contains("move this one away", refused.Message, StringComparison.Ordinal);
+        Assert.Equal(last.Czxid, Salvage.Fill(empty, survivor));
+    });
+
+    [Fact]
     public Task Survivors_of_two_clusters_are_refused() => Simulation.RunAsync(1, async simulation =>
     {
         ReplicaUnderTest[] survivors = [new(simulation, life: 1), new(simulation, life: 2)];

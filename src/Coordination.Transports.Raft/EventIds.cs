@@ -59,4 +59,6 @@ internal static class EventIds
     public const int NotAmongMembers = 5071;
     public const int SlowMessage = 5072;
     public const int TickLowered = 5073;
+    public const int ImportLogHasHole = 5074;
+    public const int ImportLeftFileOut = 5075;
 }

@@ -12,6 +12,7 @@ internal sealed class TransactionLog : IDisposable
     private const int Magic = 0x5a4b4c47; // "ZKLG"
     private const int Version = 2;
     private const int HeaderBytes = 16;
+    private const int HeadBytes = sizeof(long) + sizeof(int);
     private const int MostBytes = 256 << 20;
     private const byte End = (byte)'B';
 
@@ -54,7 +55,7 @@ internal sealed class TransactionLog : IDisposable
     {
         transaction = default;
         Offset = _input.Position;
-        IsCutOff = !_input.TryTake(sizeof(long) + sizeof(int), out ReadOnlySpan<byte> head);
+        IsCutOff = !_input.TryTake(HeadBytes, out ReadOnlySpan<byte> head);
         if (IsCutOff)
             return false;
         long checksum = BinaryPrimitives.ReadInt64BigEndian(head);
@@ -73,9 +74,38 @@ internal sealed class TransactionLog : IDisposable
         return Adler32.Of(transaction) == checksum ? true : throw Damaged("does not match its checksum");
     }
 
+    /// <summary>
+    /// Returns the offset of a valid transaction behind the end; null if there is none. ZooKeeper takes a block of
+    /// zeros or a wrong length for the end, and does not look further.
+    /// </summary>
+    public long? FindBehindEnd()
+    {
+        using FileStream file = File.OpenRead(_input.Path);
+        byte[] bytes = new byte[Math.Min(file.Length - Offset, MostBytes)];
+        file.Position = Offset;
+        file.ReadExactly(bytes);
+        ReadOnlySpan<byte> rest = bytes.AsSpan(0, bytes.AsSpan().LastIndexOf(End) + 1);
+        for (int at = 1; at < rest.Length - HeadBytes; at++)
+        {
+            if (BeginsWithTransaction(rest[at..]))
+                return Offset + at;
+        }
+
+        return null;
+    }
+
     /// <summary>Creates the exception for a fault in the transaction that was read last.</summary>
     public StorageException Damaged(string what) =>
         new(StorageFault.Damaged, $"{_input.Path} is damaged: the transaction at offset {Offset} {what}.");
 
     public void Dispose() => _input.Dispose();
+
+    private static bool BeginsWithTransaction(ReadOnlySpan<byte> bytes)
+    {
+        long checksum = BinaryPrimitives.ReadInt64BigEndian(bytes);
+        int length = BinaryPrimitives.ReadInt32BigEndian(bytes[sizeof(long)..]);
+        ReadOnlySpan<byte> rest = bytes[HeadBytes..];
+        return checksum is > 0 and <= uint.MaxValue && length > 0 && length < rest.Length && rest[length] == End
+            && Adler32.Of(rest[..length]) == checksum;
+    }
 }

@@ -19,6 +19,19 @@ internal sealed partial class ZooKeeperImport
         public static partial void Torn(ILogger logger, string path, long offset);
 
         [LoggerMessage(
+            EventIds.ImportLogHasHole,
+            LogLevel.Warning,
+            "{Path} is damaged at offset {Offset}, and goes on at offset {Later}. Its writes after {Last} are missing. "
+            + "Import the files of another server.")]
+        public static partial void Hole(ILogger logger, string path, long offset, long later, Zxid last);
+
+        [LoggerMessage(
+            EventIds.ImportLeftFileOut,
+            LogLevel.Warning,
+            "{Path} is left out, because its ending marks a copy or an unfinished file.")]
+        public static partial void UnknownName(ILogger logger, string path);
+
+        [LoggerMessage(
             EventIds.ImportLogCutOff,
             LogLevel.Warning,
             "{Path} does not end with zeros, so it may have been copied in part. Compare its length with that of the "

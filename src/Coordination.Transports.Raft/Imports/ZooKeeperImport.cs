@@ -34,7 +34,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
             ImportedTree tree = ReadSnapshot(data);
             reading = logs;
             long snapshot = _zxid;
-            string[] paths = List(logs, LogPrefix);
+            string[] paths = List(logs, LogPrefix, endings: []);
             if (paths.Length == 0 && (logDirectory is null || Path.GetRelativePath(data, logs) != "."))
             {
                 throw new StorageException(StorageFault.Foreign,
@@ -75,7 +75,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
     private ImportedTree ReadSnapshot(string directory)
     {
         List<(string Path, StorageException Fault)> skipped = [];
-        foreach (string path in List(directory, SnapshotPrefix).Reverse())
+        foreach (string path in List(directory, SnapshotPrefix, endings: ["gz", "snappy"]).Reverse())
         {
             _reached = Math.Max(_reached, ZxidOf(path));
             try
@@ -124,7 +124,9 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
             _zxid = Math.Max(_zxid, zxid);
         }
 
-        if (log.IsTorn)
+        if (log.FindBehindEnd() is { } later)
+            Log.Hole(logger, path, log.Offset, later, new Zxid(_zxid));
+        else if (log.IsTorn)
             Log.Torn(logger, path, log.Offset);
     }
 
@@ -136,10 +138,17 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
     }
 
     /// <summary>The files with a prefix, in the order of their zxids.</summary>
-    private static string[] List(string directory, string prefix) =>
-    [
-        .. Directory.EnumerateFiles(directory, prefix + "*").Where(path => ZxidOf(path) >= 0).OrderBy(ZxidOf),
-    ];
+    /// <remarks>A copy such as <c>log.1.bak</c> would hide the real file, or apply old transactions again.</remarks>
+    private string[] List(string directory, string prefix, string[] endings)
+    {
+        ILookup<bool, string> byKnownName = Directory.EnumerateFiles(directory, prefix + "*")
+            .Where(path => ZxidOf(path) >= 0)
+            .OrderBy(ZxidOf)
+            .ToLookup(path => Path.GetFileName(path).Split('.', 3) is not [_, _, var more] || endings.Contains(more));
+        foreach (string path in byKnownName[false])
+            Log.UnknownName(logger, path);
+        return [.. byKnownName[true]];
+    }
 
     /// <summary>The zxid in the name of a file; -1 if it has none.</summary>
     private static long ZxidOf(string path) =>

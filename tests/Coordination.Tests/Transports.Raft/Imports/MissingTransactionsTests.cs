@@ -79,6 +79,46 @@ public sealed class MissingTransactionsTests : IDisposable
         string TextOf(int id) => Assert.Single(_log.Lines, line => line.Id == id).Text;
     }
 
+    [Fact]
+    public void Damage_before_the_last_transaction_is_refused_or_warned_of()
+    {
+        _files.Create(0x65, "/a");
+        int first = File.ReadAllBytes(_files.LogPath).Length - ZooKeeperFiles.PaddingBytes;
+        _files.Create(0x66, "/b");
+        int end = File.ReadAllBytes(_files.LogPath).Length - ZooKeeperFiles.PaddingBytes;
+        _files.Create(0x67, "/c");
+        byte[] whole = [.. File.ReadAllBytes(_files.LogPath), .. new byte[1 << 16]];
+
+        for (int at = first; at < end; at++)
+        {
+            RequireNoticed([.. whole[..at], (byte)(whole[at] ^ 0x40), .. whole[(at + 1)..]]);
+            RequireNoticed([.. whole[..at], .. new byte[end - at], .. whole[end..]]);
+        }
+
+        void RequireNoticed(byte[] damaged)
+        {
+            using var log = new RecordingLogger();
+            File.WriteAllBytes(_files.LogPath, damaged);
+            Exception? refused = Record.Exception(() => new ZooKeeperImport(log).Read(_files.Folder, null));
+            string text = refused?.Message ?? log.Lines.First().Text;
+
+            Assert.Matches($"is damaged.* at offset {first}", text);
+        }
+    }
+
+    [Theory, InlineData("log.1.bak"), InlineData("log.2.orig"), InlineData("log.2.gz"), InlineData("snapshot.66.tmp")]
+    public void A_file_with_an_unknown_ending_is_left_out_and_named(string name)
+    {
+        _files.Create(0x65, "/a");
+        File.Copy(_files.LogPath, Path.Combine(_files.Folder, name));
+        _files.Create(0x66, "/b");
+
+        Zxid imported = RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+
+        Assert.Equal(0x66, imported.Value);
+        Assert.Contains($"{name} is left out", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
+    }
+
     [Theory, InlineData(0x65, 0), InlineData(0x66, 1)]
     public void A_damaged_snapshot_shows_how_far_the_logs_must_reach(long zxid, int warnings)
     {

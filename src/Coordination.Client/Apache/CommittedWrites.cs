@@ -7,10 +7,13 @@ internal static class CommittedWrites
 {
     /// <summary>
     /// Whether a write with this answer was committed. A refusal is written to the log like any other write, and only
-    /// after the leader has found that the session stands (<c>PrepRequestProcessor.pRequest2Txn</c>).
+    /// after the leader has found that the session stands (<c>PrepRequestProcessor.pRequest2Txn</c>). But with
+    /// <c>enableEagerACLCheck</c> a server checks the rights of single writes by itself
+    /// (<c>ZooKeeperServer.authWriteRequest</c>).
     /// </summary>
-    public static bool IsCommitted(ErrorCode code) => code is ErrorCode.Ok or ErrorCode.NoNode or ErrorCode.NodeExists
-        or ErrorCode.BadVersion or ErrorCode.NotEmpty or ErrorCode.NoAuth;
+    public static bool IsCommitted(OpCode write, ErrorCode code) =>
+        code is ErrorCode.Ok or ErrorCode.NoNode or ErrorCode.NodeExists or ErrorCode.BadVersion or ErrorCode.NotEmpty
+        || (code == ErrorCode.NoAuth && write == OpCode.Multi);
 
     /// <summary>Notes the ephemeral znodes that a write has created or deleted.</summary>
     /// <param name="prover">Keeps them.</param>
@@ -33,6 +36,24 @@ internal static class CommittedWrites
         {
             for (int i = 0; i < multi.Operations.Count; i++)
                 Note(prover, multi.Operations[i], results[i].Body, isForPlace);
+        }
+    }
+
+    /// <summary>
+    /// Notes the ephemeral znodes that a write without an answer may have created. Its caller may find them later. The
+    /// root stands for a sequential znode, whose name is unknown.
+    /// </summary>
+    public static void NoteDoubt<T>(SessionProver prover, in T request)
+        where T : IRequest
+    {
+        if (request is CreateRequest create && create.Mode.IsEphemeral())
+        {
+            prover.MayHold(create.Mode.IsSequential() ? ZPath.Root : create.Path);
+        }
+        else if (request is MultiRequest multi)
+        {
+            foreach (IRequest operation in multi.Operations)
+                NoteDoubt(prover, operation);
         }
     }
 }

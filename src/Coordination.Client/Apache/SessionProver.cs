@@ -22,17 +22,13 @@ internal sealed class SessionProver(RequestPipe pipe, SessionMachine machine, Ti
     /// <returns>
     /// Whether the session is proven well enough for a lease. If not, it will be by the next committed write.
     /// </returns>
-    public bool TryHold(ZPath path)
-    {
-        if (machine.Session is not { RemembersAnswers: false })
-            return true;
-        if (!_held.Contains(ZPath.Root) && _held.Add(path) && _held.Count > MostHeld)
-        {
-            _held.Clear();
-            _held.Add(ZPath.Root);
-        }
+    public bool TryHold(ZPath path) => !TryRemember(path) || machine.Proof.TryHold(clock.GetTimestamp());
 
-        return machine.Proof.TryHold(clock.GetTimestamp());
+    /// <summary>The session may have a lease at this path. The next check finds that out.</summary>
+    public void MayHold(ZPath path)
+    {
+        if (TryRemember(path))
+            machine.Proof.MayHold();
     }
 
     /// <summary>The znode is no lease any more.</summary>
@@ -42,8 +38,22 @@ internal sealed class SessionProver(RequestPipe pipe, SessionMachine machine, Ti
             machine.Proof.HoldNothing();
     }
 
-    /// <summary>The session is over, and its leases with it.</summary>
-    public void Clear() => _held.Clear();
+    /// <summary>The session is lost, and its leases with it. The kept ones return if it is taken up again.</summary>
+    public void Lose(KeptEphemerals kept) =>
+        _held.RemoveWhere(path => path.IsRoot ? kept.IsEmpty : !kept.Keeps(path));
+
+    /// <summary>A session comes into force.</summary>
+    /// <param name="isTakenUp">Whether it is the one that was lost.</param>
+    /// <param name="isInherited">Whether it comes from another client, with znodes that this one does not know.</param>
+    public void Begin(bool isTakenUp, bool isInherited)
+    {
+        if (!isTakenUp)
+            _held.Clear();
+        if (isInherited)
+            MayHold(ZPath.Root);
+        else if (_held.Count > 0)
+            MayHold(_held.First());
+    }
 
     /// <summary>Sends a heartbeat that only the leader can answer, through the client's server.</summary>
     public void Sync() => Send(new SyncRequest(ZPath.Root), static (prover, sentAt, code) =>
@@ -69,9 +79,23 @@ internal sealed class SessionProver(RequestPipe pipe, SessionMachine machine, Ti
 
     private long Now => clock.GetTimestamp();
 
+    // False if every answer proves the session.
+    private bool TryRemember(ZPath path)
+    {
+        if (machine.Session is not { RemembersAnswers: false })
+            return false;
+        if (!_held.Contains(ZPath.Root) && _held.Add(path) && _held.Count > MostHeld)
+        {
+            _held.Clear();
+            _held.Add(ZPath.Root);
+        }
+
+        return true;
+    }
+
     private void Committed(ZPath path, long sentAt, ErrorCode code)
     {
-        if (CommittedWrites.IsCommitted(code))
+        if (CommittedWrites.IsCommitted(OpCode.Multi, code))
             machine.Answered(Now, sentAt, isCommitted: true);
         if (code != ErrorCode.NoNode)
             return;

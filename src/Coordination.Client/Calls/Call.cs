@@ -77,6 +77,11 @@ internal abstract class Call
     {
     }
 
+    /// <summary>Called if the request was sent, and nobody knows its outcome.</summary>
+    public virtual void Doubt(SessionProver prover)
+    {
+    }
+
     /// <summary>Ends the call without an answer.</summary>
     public abstract void End(CallEnd end);
 }

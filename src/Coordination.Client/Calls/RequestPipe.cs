@@ -57,6 +57,9 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
     /// <summary>Whether a request is unanswered.</summary>
     public bool AwaitsAnswers => _pending.Count > 0;
 
+    /// <summary>The requests that were sent and not answered.</summary>
+    public Call[] Unanswered => _pending.ToArray();
+
     /// <summary>Whether <see cref="TryGet"/> may succeed. Outside the gate it is only a hint.</summary>
     [MemberNotNullWhen(true, nameof(_direct))]
     public bool GetsDirectly => _direct is not null && _pending.Count == 0 && !IsReserved;

@@ -106,6 +106,12 @@ internal sealed class UserCall<T, R, TOut> : Call, IValueTaskSource<TOut>, IThre
     public override void Settle(SessionProver prover, Response? body) =>
         CommittedWrites.Note(prover, _request, body, IsForPlace);
 
+    public override void Doubt(SessionProver prover)
+    {
+        if (!IsForPlace)
+            CommittedWrites.NoteDoubt(prover, _request);
+    }
+
     public override void End(CallEnd end)
     {
         if (PlantedBugs.IsOn(PlantedBugs.SuccessOnConnectionLoss)

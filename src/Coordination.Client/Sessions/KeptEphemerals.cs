@@ -10,6 +10,8 @@ internal sealed class KeptEphemerals
     private readonly Dictionary<ZPath, List<int>> _wanted = [];
     private int _losses;
 
+    public bool IsEmpty => _wanted.Count == 0;
+
     /// <summary>Counts removals.</summary>
     public int Version { get; private set; }
 

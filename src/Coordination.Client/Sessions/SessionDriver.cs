@@ -112,12 +112,15 @@ internal sealed partial class SessionDriver
     public void Answered(long now, Call call, in Answer<Response> answer)
     {
         ProveIfOverdue(now);
-        bool isCommitted = !call.IsRead && CommittedWrites.IsCommitted(answer.Code);
+        bool isCommitted = !call.IsRead && CommittedWrites.IsCommitted(call.OpCode, answer.Code);
         bool isMadeUp = answer.Body is CallFailure { WasSent: false, IsRefusal: false }; // No server has heard it.
         if (!isMadeUp)
             _machine.Answered(now, call.SentAt, isCommitted);
         if (isCommitted && answer.Code == ErrorCode.Ok && _machine.Session is { RemembersAnswers: false })
             call.Settle(_prover, answer.Body);
+        else if (answer.Code.Outcome() == Outcome.MayHaveHappened
+            || answer.Body is CallFailure { WasSent: true, IsRefusal: false })
+            call.Doubt(_prover);
         CarryOut(now);
     }
 
@@ -309,6 +312,8 @@ internal sealed partial class SessionDriver
         }
 
         _wasDenied = false;
+        SessionId id = grant.Ticket.Id;
+        _prover.Begin(isTakenUp: id == _session.Id, isInherited: id != _session.Id && id == _options.Resume?.Id);
         var session = new ClientSession(_core, grant);
         session.MoveValidUntil(_machine.ValidUntil);
         Volatile.Write(ref _session, session);
@@ -346,6 +351,8 @@ internal sealed partial class SessionDriver
 
     private void Suspend()
     {
+        foreach (Call call in _pipe.Unanswered)
+            call.Doubt(_prover);
         _current.Close();
         _core.Counters.Disconnects.AddOne();
         Log.SessionSuspended(_logger, _session.Id);
@@ -359,7 +366,7 @@ internal sealed partial class SessionDriver
             Log.SessionLost(_logger, _session.Id);
         KeptEphemerals.Lose();
         _session.End();
-        _prover.Clear();
+        _prover.Lose(KeptEphemerals);
         _pipe.EndAll(EndedBy);
         if (!IsEnding)
             Publish(ConnectionState.Lost);

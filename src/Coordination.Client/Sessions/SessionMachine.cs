@@ -318,8 +318,8 @@ internal sealed class SessionMachine
 
     private void GoUp(long now, in ConnectResponse answer)
     {
-        Granted = SessionGrant.Of(answer);
-        _times = _settings.TimesFor(answer.TimeoutMs, answer.RemembersAnswers);
+        Granted = Granted.Next(answer);
+        _times = _settings.TimesFor(Granted.SafeTimeoutMs, answer.RemembersAnswers);
         _heartbeat.Begin(_times, now);
         _seekAt = long.MaxValue;
         bool isResumed = Session is not null;

@@ -10,6 +10,9 @@ internal sealed class SessionProof
     private SessionTimes _times;
     private bool _isReadOnly;
 
+    // A server of the session has shown itself as one of this library. Those answer only while they have a quorum.
+    private bool _isOnOurEnsemble;
+
     // The session has moved to a server without a quorum. The other servers may have ended it and granted its leases to
     // others, so no answer of this server proves it.
     private bool _isUnproven;
@@ -34,6 +37,7 @@ internal sealed class SessionProof
         _isUnproven = isReadOnly && isInForce;
         _times = times;
         _isReadOnly = isReadOnly;
+        _isOnOurEnsemble = times.Chain is null || (_isOnOurEnsemble && !isNew);
         _commitDue = long.MinValue;
         if (_isUnproven)
             return;
@@ -97,7 +101,7 @@ internal sealed class SessionProof
 
     /// <summary>
     /// The session gets a lease: from now on only committed writes prove it. False if none was committed lately; then
-    /// the next one proves it.
+    /// <see cref="ValidUntil"/> stands still until the next one proves it.
     /// </summary>
     public bool TryHold(long now)
     {
@@ -108,6 +112,9 @@ internal sealed class SessionProof
         Move();
         return _isProvenByCommits;
     }
+
+    /// <summary>The session may have a lease: <see cref="ValidUntil"/> stands still until the next commit.</summary>
+    public void MayHold() => _isHolding |= _times.Chain is not null;
 
     /// <summary>The session has no leases any more.</summary>
     public void HoldNothing()
@@ -120,7 +127,13 @@ internal sealed class SessionProof
 
     private void Move()
     {
-        if (!_isUnproven)
-            ValidUntil = _isProvenByCommits ? _chain.CommittedUntil : _chain.HeardUntil;
+        if (_isUnproven)
+            return;
+        if (_isProvenByCommits)
+            ValidUntil = _chain.CommittedUntil;
+        else if (_isHolding && !_isOnOurEnsemble) // A leader without a quorum commits nothing, but goes on answering.
+            ValidUntil = Math.Min(ValidUntil, _chain.HeardUntil);
+        else
+            ValidUntil = _chain.HeardUntil;
     }
 }

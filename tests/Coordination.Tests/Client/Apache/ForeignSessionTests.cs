@@ -11,10 +11,8 @@ namespace Coordination.Tests.Client.Apache;
 /// </summary>
 public sealed class ForeignSessionTests
 {
-    private readonly ScriptedClient _scripted = new(
-        static options => options.SessionTimeout = TimeSpan.FromSeconds(10));
-
-    private readonly HashSet<int> _answered = [];
+    private readonly HashSet<(ScriptedConnection, int)> _answered = [];
+    private ScriptedClient _scripted = new(static options => options.SessionTimeout = TimeSpan.FromSeconds(10));
 
     public ForeignSessionTests()
     {
@@ -126,7 +124,117 @@ public sealed class ForeignSessionTests
         Assert.True(Client.State == ConnectionState.Lost);
     }
 
-    /// <summary>Lets time pass on a server that answers at once.</summary>
+    [Fact]
+    public void A_longer_time_out_than_the_first_is_not_believed()
+    {
+        _scripted.Reconnect();
+        long askedAt = _scripted.Clock.GetTimestamp();
+
+        _scripted.Server.Accept(timeoutMs: 40_000, remembersAnswers: false);
+
+        Assert.InRange(_scripted.Clock.GetElapsedTime(askedAt, Client.Session.ValidUntil).TotalSeconds, 8.9, 9);
+    }
+
+    [Theory]
+    [InlineData(CreateMode.Ephemeral, false, false)]
+    [InlineData(CreateMode.Ephemeral, true, false)]
+    [InlineData(CreateMode.EphemeralSequential, false, false)]
+    [InlineData(CreateMode.Persistent, false, true)]
+    public void A_znode_whose_answer_was_lost_is_given_up_too(CreateMode mode, bool isInTransaction, bool stays)
+    {
+        Pass(seconds: 30);
+        ICoordinationSession session = Client.Session;
+        _ = isInTransaction
+            ? (Task)Client.Transaction().Create("/mine", default, mode).CommitAsync().AsTask()
+            : Client.CreateAsync("/mine", mode: mode).AsTask();
+
+        Reconnect();
+        Pass(seconds: 9, check: null);
+
+        Assert.Equal(stays, session.IsValid);
+    }
+
+    [Theory, InlineData(ErrorCode.Ok, 28, 31), InlineData(ErrorCode.NoNode, 1, 1)]
+    public void A_znode_whose_answer_was_lost_is_checked_if_it_exists(ErrorCode check, int least, int most)
+    {
+        Pass(seconds: 30);
+        ICoordinationSession session = Client.Session;
+        _ = Client.CreateAsync("/mine", mode: CreateMode.Ephemeral).AsTask();
+
+        Reconnect();
+        Pass(seconds: 60, check);
+
+        Assert.InRange(Checks, least, most);
+        Assert.True(session.IsValid);
+    }
+
+    [Fact]
+    public void A_lost_answer_leaves_as_much_time_to_reconnect_as_there_was()
+    {
+        Pass(seconds: 20);
+        _ = Client.CreateAsync("/other").AsTask();
+        Pass(seconds: 2);
+        long before = Client.Session.ValidUntil;
+        _ = Client.CreateAsync("/mine", mode: CreateMode.Ephemeral).AsTask();
+
+        _scripted.Server.Close();
+
+        Assert.Equal(before, Client.Session.ValidUntil);
+    }
+
+    [Theory, InlineData(ErrorCode.Ok, true), InlineData(null, false)]
+    public void A_session_of_another_client_is_proven_by_commits(ErrorCode? check, bool stays)
+    {
+        _scripted = new ScriptedClient(static options =>
+        {
+            options.SessionTimeout = TimeSpan.FromSeconds(10);
+            options.Resume = new SessionTicket(new SessionId(1), default);
+        });
+        _scripted.Server.Accept(timeoutMs: 10_000, remembersAnswers: false);
+        ICoordinationSession session = Client.Session;
+
+        Pass(seconds: 9, check);
+
+        Assert.Equal(stays, session.IsValid);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_lease_that_stays_after_a_lapse_is_checked_again(bool isKept)
+    {
+        _ = Client.CreateAsync("/mine", mode: CreateMode.Ephemeral).AsTask();
+        if (isKept)
+            ((IHoldingSession)Client.Session).Keep("/mine");
+        Pass(seconds: 9, check: null);
+
+        _scripted.Server.Accept(timeoutMs: 10_000, remembersAnswers: false);
+        Pass(seconds: 10);
+
+        Assert.True(Client.Session.IsValid);
+        Assert.Equal(isKept, Checks > 0);
+    }
+
+    [Fact]
+    public void A_single_write_without_permission_proves_nothing()
+    {
+        _ = Client.CreateAsync("/mine", mode: CreateMode.Ephemeral).AsTask();
+        ICoordinationSession session = Client.Session;
+
+        for (int second = 0; second < 9; second++)
+        {
+            _ = Client.SetAsync("/forbidden", new byte[1]).AsTask();
+            Pass(seconds: 1, check: null);
+        }
+
+        Assert.False(session.IsValid);
+    }
+
+    private void Reconnect()
+    {
+        _scripted.Reconnect().Accept(timeoutMs: 10_000, remembersAnswers: false);
+        _scripted.Clock.RunPosted();
+    }
+
+    /// <summary>Lets time pass on a server that answers at once, and forbids every set.</summary>
     /// <param name="seconds">How much.</param>
     /// <param name="check">How it answers a transaction; null for not at all.</param>
     private void Pass(int seconds, ErrorCode? check = ErrorCode.Ok)
@@ -148,15 +256,17 @@ public sealed class ForeignSessionTests
         {
             SentRequest sent = server.Sent[i];
             bool isCheck = sent.Body is MultiRequest;
-            if ((isCheck && check is null) || !_answered.Add(sent.Xid))
+            if ((isCheck && check is null) || !_answered.Add((server, sent.Xid)))
                 continue;
-            server.Answer(sent.Xid, 1, BodyFor(sent.Body), isCheck ? check!.Value : ErrorCode.Ok); // Not null: above.
+            ErrorCode code = sent.Body is SetDataRequest ? ErrorCode.NoAuth : ErrorCode.Ok;
+            server.Answer(sent.Xid, 1, BodyFor(sent.Body), isCheck ? check!.Value : code); // Not null: above.
         }
     }
 
     private static Response BodyFor(IRequest request) => request switch
     {
         CreateRequest create => new CreateResponse(create.Path, default),
+        GetEphemeralsRequest => new GetEphemeralsResponse([]),
         MultiRequest multi => new MultiResponse(
             [.. multi.Operations.Select(static one => new OperationResult(one.OpCode, ErrorCode.Ok, null))]),
         _ => EmptyResponse.Instance,

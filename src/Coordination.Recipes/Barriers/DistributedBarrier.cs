@@ -37,14 +37,14 @@ public sealed class DistributedBarrier
     /// (<see cref="ErrorCode.NoAuth"/>).</exception>
     /// <exception cref="OutcomeUnknownException">An answer was lost, and the next attempt was refused.</exception>
     public ValueTask CloseAsync(CancellationToken cancellationToken = default) =>
-        RepeatAsync(CloseOnceAsync, cancellationToken);
+        RepeatAsync(CreateZnodeAsync, cancellationToken);
 
     /// <summary>Opens the barrier, so that all processes that wait go on. It may be open already.</summary>
     /// <exception cref="RequestRejectedException">The client has no right to delete the znode
     /// (<see cref="ErrorCode.NoAuth"/>), or there are znodes below it (<see cref="ErrorCode.NotEmpty"/>).</exception>
     /// <exception cref="OutcomeUnknownException">An answer was lost, and the next attempt was refused.</exception>
     public ValueTask OpenAsync(CancellationToken cancellationToken = default) =>
-        RepeatAsync(OpenOnceAsync, cancellationToken);
+        RepeatAsync(DeleteZnodeAsync, cancellationToken);
 
     /// <summary>Waits until the barrier is open; returns at once if it is.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
@@ -92,7 +92,7 @@ public sealed class DistributedBarrier
         }
     }
 
-    private async ValueTask CloseOnceAsync(CancellationToken cancellationToken)
+    private async ValueTask CreateZnodeAsync(CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -112,7 +112,7 @@ public sealed class DistributedBarrier
         }
     }
 
-    private async ValueTask OpenOnceAsync(CancellationToken cancellationToken)
+    private async ValueTask DeleteZnodeAsync(CancellationToken cancellationToken)
     {
         try
         {

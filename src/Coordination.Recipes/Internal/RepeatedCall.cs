@@ -8,6 +8,13 @@ namespace Coordination.Recipes.Internal;
 /// </summary>
 internal static class RepeatedCall
 {
+    private enum Kind
+    {
+        Read,
+        Write,
+        WriteDespiteFailures,
+    }
+
     /// <summary>As <see cref="UntilAnsweredAsync"/>, but throws every refusal.</summary>
     public static ValueTask<T> AcrossSessionsAsync<T>(
         ICoordinationClient client, Func<CancellationToken, ValueTask<T>> call, CancellationToken cancellationToken) =>
@@ -43,28 +50,10 @@ internal static class RepeatedCall
     /// <param name="cancellationToken">Ends the attempts.</param>
     /// <exception cref="OutcomeUnknownException">The server has answered that it failed. It may fail again at once, so
     /// the caller decides what follows.</exception>
-    public static async ValueTask<T> UntilAnsweredAsync<T>(
+    public static ValueTask<T> UntilAnsweredAsync<T>(
         ICoordinationClient client, Func<CancellationToken, ValueTask<T>> call,
-        Func<RequestRejectedException, bool> passes, CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            try
-            {
-                return await call(cancellationToken).ConfigureAwait(false);
-            }
-            catch (Exception lost) when (
-                lost is SessionExpiredException or OutcomeUnknownException { Code: ErrorCode.ConnectionLoss })
-            {
-                // The client connects again, or opens its next session, and the next call waits for that.
-            }
-            catch (RequestRejectedException refused) when (passes(refused))
-            {
-                await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
-            }
-        }
-    }
+        Func<RequestRejectedException, bool> passes, CancellationToken cancellationToken) =>
+        RepeatAsync(client, call, passes, Kind.Read, cancellationToken);
 
     /// <summary>Repeats a write until there is an answer. Throws a refusal only if nothing was written.</summary>
     /// <exception cref="OutcomeUnknownException">The server has answered that it failed. Or an answer was lost, and a
@@ -72,18 +61,18 @@ internal static class RepeatedCall
     public static ValueTask<T> WriteAsync<T>(
         ICoordinationClient client, Func<CancellationToken, ValueTask<T>> write,
         Func<RequestRejectedException, bool> passes, CancellationToken cancellationToken) =>
-        RepeatWriteAsync(client, write, passes, outlastsFailures: false, cancellationToken);
+        RepeatAsync(client, write, passes, Kind.Write, cancellationToken);
 
     /// <summary>As <see cref="WriteAsync"/>, but also repeats the write, after a pause, if the server fails.</summary>
     /// <exception cref="OutcomeUnknownException">An attempt may have happened, and a later one was refused.</exception>
     public static ValueTask<T> WriteDespiteFailuresAsync<T>(
         ICoordinationClient client, Func<CancellationToken, ValueTask<T>> write,
         Func<RequestRejectedException, bool> passes, CancellationToken cancellationToken) =>
-        RepeatWriteAsync(client, write, passes, outlastsFailures: true, cancellationToken);
+        RepeatAsync(client, write, passes, Kind.WriteDespiteFailures, cancellationToken);
 
-    private static async ValueTask<T> RepeatWriteAsync<T>(
-        ICoordinationClient client, Func<CancellationToken, ValueTask<T>> write,
-        Func<RequestRejectedException, bool> passes, bool outlastsFailures, CancellationToken cancellationToken)
+    private static async ValueTask<T> RepeatAsync<T>(
+        ICoordinationClient client, Func<CancellationToken, ValueTask<T>> call,
+        Func<RequestRejectedException, bool> passes, Kind kind, CancellationToken cancellationToken)
     {
         bool mayBeDone = false;
         while (true)
@@ -91,24 +80,25 @@ internal static class RepeatedCall
             cancellationToken.ThrowIfCancellationRequested();
             try
             {
-                return await write(cancellationToken).ConfigureAwait(false);
+                return await call(cancellationToken).ConfigureAwait(false);
             }
             catch (RequestRejectedException refused) when (passes(refused))
             {
                 await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
             }
-            catch (RequestRejectedException late) when (mayBeDone)
+            catch (RequestRejectedException late) when (mayBeDone && kind != Kind.Read)
             {
                 throw LateRefusal.Of(late);
             }
-            catch (OutcomeUnknownException unknown) when (outlastsFailures || unknown.Code == ErrorCode.ConnectionLoss)
+            catch (OutcomeUnknownException unknown)
+                when (unknown.Code == ErrorCode.ConnectionLoss || kind == Kind.WriteDespiteFailures)
             {
                 mayBeDone = true;
                 await PassingRefusal.PassFailureAsync(client, unknown, cancellationToken).ConfigureAwait(false);
             }
             catch (SessionExpiredException lost)
             {
-                mayBeDone |= lost.MayHaveHappened;
+                mayBeDone |= lost.MayHaveHappened; // The next call waits for the client's next session.
             }
         }
     }

@@ -2,16 +2,16 @@ using Microsoft.Extensions.Logging;
 
 namespace Coordination.Tests.Transports.Tcp.Server;
 
-/// <summary>A log that keeps whoever writes one kind of line until it is released.</summary>
+/// <summary>A log that blocks whoever writes one kind of line until it is released.</summary>
 internal sealed class HeldLogger(int held) : ILoggerFactory, ILogger
 {
     private readonly ManualResetEventSlim _released = new();
     private readonly TaskCompletionSource _isHeld = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Ends when somebody is kept.</summary>
+    /// <summary>Ends when somebody is blocked.</summary>
     public Task IsHeld => _isHeld.Task;
 
-    /// <summary>A level whose filter keeps its caller too. The filter runs on the thread that logs.</summary>
+    /// <summary>A level whose filter blocks its caller too. The filter runs on the thread that logs.</summary>
     public LogLevel? HeldFilter { get; init; }
 
     public void Release() => _released.Set();

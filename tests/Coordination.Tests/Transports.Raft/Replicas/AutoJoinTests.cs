@@ -36,6 +36,27 @@ public sealed class AutoJoinTests
         await world.StopAllAsync();
     });
 
+    // The removed member may still serve its clients, and the successor would end their sessions.
+    [Theory, InlineData(50), InlineData(1_000)]
+    public Task A_number_is_free_only_50_ticks_after_its_member_was_removed(int tickMs) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { AutoJoin = true, Tick = TimeSpan.FromMilliseconds(tickMs) };
+        await world.StartThreeAsync();
+        await world.PassAsync(60 * tickMs);
+        byte follower = (byte)((world.Leader % 3) + 1);
+        await world.StopAsync(follower, isLost: true);
+        RunningReplica successor = world.Start(follower, 1, 2, 3);
+
+        await world.RemoveAsync(follower, over: world.Leader);
+        await world.PassAsync(45 * tickMs);
+        Assert.Null(successor.Members);
+        await world.PassAsync(30 * tickMs);
+
+        AssertVotes(world, follower);
+        await world.StopAllAsync();
+    });
+
     [Fact]
     public Task A_voter_and_an_observer_with_new_numbers_join_at_the_same_time() =>
         Simulation.RunAsync(1, async simulation =>

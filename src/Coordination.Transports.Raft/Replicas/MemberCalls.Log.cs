@@ -9,7 +9,7 @@ internal sealed partial class MemberCalls
         [LoggerMessage(
             EventIds.ChangeWaits,
             LogLevel.Warning,
-            "The change of member {Member} has taken {Seconds} s so far, and continues. {Reason}")]
+            "The change of member {Member} has taken {Seconds} s so far. {Reason}")]
         public static partial void ChangeWaits(ILogger logger, byte member, double seconds, string reason);
     }
 }

@@ -43,8 +43,7 @@ internal sealed partial class MemberCalls(RaftReplicaOptions options, Func<bool>
 
         if (options.FixedPeers)
             throw new InvalidOperationException("This replica has FixedPeers, so it changes no member.");
-        using LongWait waiting = new LongWaits(options.TimeProvider).Begin(
-            () => Log.ChangeWaits(logger, wanted.Id, LongWaits.Patience.TotalSeconds, ObstacleOf(wanted)));
+        using LongWait waiting = new LongWaits(options.TimeProvider).Begin(() => Warn(wanted, LongWaits.Patience));
         while (_changes is null)
         {
             if (_end is { } end)
@@ -56,6 +55,10 @@ internal sealed partial class MemberCalls(RaftReplicaOptions options, Func<bool>
 
         await _changes.WantAsync(wanted, cancellationToken).ConfigureAwait(false);
     }
+
+    /// <summary>Logs what may stand in the way of a change.</summary>
+    public void Warn(Member wanted, TimeSpan waited) =>
+        Log.ChangeWaits(logger, wanted.Id, Math.Round(waited.TotalSeconds, 1), ObstacleOf(wanted));
 
     private string ObstacleOf(Member wanted) => (_changes, wanted.Roles) switch
     {

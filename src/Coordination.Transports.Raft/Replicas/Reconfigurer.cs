@@ -1,3 +1,4 @@
+using Coordination.Diagnostics;
 using Coordination.Ensemble;
 using Coordination.Raft.Members;
 using Coordination.Requests;
@@ -9,8 +10,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// Lets clients change the members by ZooKeeper's <c>reconfig</c>, and read them at <c>/zookeeper/config</c>. ZooKeeper
 /// makes all requested changes at once. This class makes them one after the other: see <see cref="ReconfigPlan"/>.
 /// </summary>
-internal sealed class Reconfigurer(
-    Func<Member, CancellationToken, ValueTask> change, Roster roster, CoordinationEnsemble ensemble, TimeProvider time)
+internal sealed class Reconfigurer(MemberCalls calls, Roster roster, CoordinationEnsemble ensemble, TimeProvider time)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
@@ -51,7 +51,7 @@ internal sealed class Reconfigurer(
         try
         {
             foreach (Member[] step in ReconfigPlan.StepsOf(members, wanted, roster.Self.ReplicaId))
-                await Task.WhenAll(step.Select(member => change(member, late.Token).AsTask())).ConfigureAwait(false);
+                await Task.WhenAll(step.Select(one => MakeAsync(one, patience, late.Token))).ConfigureAwait(false);
             while (!ensemble.Config.Span.SequenceEqual(ConfigText.Write(roster.Settled)))
                 await time.DelayAsync(Pause, late.Token).ConfigureAwait(false);
             return (ErrorCode.Ok, null);
@@ -66,6 +66,19 @@ internal sealed class Reconfigurer(
             return roster.Settled.Version == members.Version
                 ? (ErrorCode.BadArguments, $"the change cannot be made ({error.Message.TrimEnd('.')})")
                 : (ErrorCode.ConnectionLoss, null);
+        }
+    }
+
+    private async Task MakeAsync(Member member, TimeSpan patience, CancellationToken late)
+    {
+        try
+        {
+            await calls.ChangeAsync(member, late).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (patience <= LongWaits.Patience)
+        {
+            calls.Warn(member, patience); // The call has ended before its own warning. The client learns no reason.
+            throw;
         }
     }
 

@@ -291,7 +291,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         var changes = new MemberChanges(_roster, address, TicksOfSilence, _scheduler, OnRemoved, apart);
         _calls.Begin(changes);
         if (_options.AllowReconfiguration && !IsAlone)
-            new Reconfigurer(ChangeAsync, _roster, Ensemble, time).Serve(_standing);
+            new Reconfigurer(_calls, _roster, Ensemble, time).Serve(_standing);
         parts.Core = new CoreActor(
             core, parts, _exchanges, _roster, changes, levels, new DeferredWrites(_options.Window),
             _random.NextInt64(), time, _scheduler, Fail);

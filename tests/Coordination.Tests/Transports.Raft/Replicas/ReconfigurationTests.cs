@@ -159,13 +159,13 @@ public sealed class ReconfigurationTests
         await world.StopAllAsync();
     });
 
-    [Fact]
-    public Task A_change_that_takes_long_logs_why() => Simulation.RunAsync(8, async simulation =>
+    [Theory, InlineData(10), InlineData(40)]
+    public Task A_change_that_takes_long_logs_why(int timeoutSeconds) => Simulation.RunAsync(8, async simulation =>
     {
         var world = new MemberWorld(simulation)
         {
             AllowsReconfiguration = true,
-            SessionTimeout = TimeSpan.FromSeconds(40),
+            SessionTimeout = TimeSpan.FromSeconds(timeoutSeconds),
         };
         await world.StartThreeAsync();
         await world.StopAsync(3);

@@ -101,6 +101,8 @@ public sealed class ZnodeTree
     /// </summary>
     public int LastXidOf(SessionId id) => _state.Sessions.TryGet(id, out Session? found) ? found.LastXid : 0;
 
+    internal bool HasEphemerals(SessionId id) => _state.Store.Ephemerals.HasAny(id.Value);
+
     /// <summary>Finds the answer to a write that the session has not acknowledged.</summary>
     internal bool TryFindAnswer(SessionId id, int xid, out Answer<Response> answer)
     {

@@ -136,10 +136,14 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
 
     private void End(ServedSession session)
     {
-        if (session.IsReadOnly)
-            connection.Close(CloseReason.SessionClosed);
-        else
+        if (!session.IsReadOnly)
+        {
             State.Sessions.End(session.Id, CloseReason.SessionClosed);
+            return;
+        }
+
+        connection.Close(CloseReason.SessionClosed);
+        State.Sessions.EndReader(session.Id);
     }
 
     /// <summary>Adds a write that the log has taken, and will hand back.</summary>

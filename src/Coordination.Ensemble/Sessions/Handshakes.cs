@@ -82,7 +82,7 @@ internal sealed class Handshakes(ServingState state)
         }
 
         if (isUnknown || !request.AcceptsReadOnly || !state.ServesReaders
-            || request.LastZxidSeen > state.Tree.LastZxid)
+            || request.LastZxidSeen > state.Tree.LastZxid || WouldTrustItsLocks(connection, request.Session))
         {
             connection.Close(CloseReason.Unreachable); // Another server may have a quorum, or know more.
             return;
@@ -104,6 +104,11 @@ internal sealed class Handshakes(ServingState state)
         _unreached = connection.HasSeen;
         Refuse(connection);
     }
+
+    // A third-party client takes any connection for a proof of its session, while the other replicas end that session.
+    // ZooKeeper refuses such clients too (ReadOnlyZooKeeperServer.validateSession).
+    private bool WouldTrustItsLocks(EnsembleConnection connection, SessionId session) =>
+        !connection.RemembersAnswers && state.Tree.HasEphemerals(session);
 
     private void Refuse(EnsembleConnection connection)
     {

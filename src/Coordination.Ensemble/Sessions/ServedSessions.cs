@@ -192,6 +192,13 @@ internal sealed class ServedSessions
         _expiry.MakeDue(session);
     }
 
+    /// <summary>A reader has closed its session. If this replica serves it, it ends when there is a quorum.</summary>
+    public void EndReader(SessionId id)
+    {
+        if (_sessions.TryGetValue(id, out ServedSession? session))
+            EndSoon(session);
+    }
+
     /// <summary>
     /// Notes that a committed command moves a session to another replica. Call it outside of the gate, which a long
     /// command may keep for seconds.

@@ -25,6 +25,8 @@ internal sealed class EphemeralIndex
             _bySession.Remove(session);
     }
 
+    public bool HasAny(long session) => _bySession.ContainsKey(session);
+
     /// <summary>Returns the slots of a session's ephemeral znodes, in no particular order.</summary>
     public int[] Of(long session) => _bySession.TryGetValue(session, out HashSet<int>? slots) ? [.. slots] : [];
 }

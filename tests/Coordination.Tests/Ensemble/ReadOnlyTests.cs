@@ -1,3 +1,4 @@
+using Coordination.Ensemble;
 using Coordination.Requests;
 using Coordination.Transports;
 
@@ -70,6 +71,35 @@ public sealed class ReadOnlyTests
         ClientUnderTest back = _ensemble.Reconnect(reader);
         Assert.Equal((_earlier.Session, false), (back.Session, back.Sink.Connected?.IsReadOnly));
         Assert.Equal(ErrorCode.Ok, back.Set("/a", 1).Code);
+    }
+
+    [Fact]
+    public void A_session_that_its_reader_closes_ends_when_the_quorum_returns()
+    {
+        _ensemble.Pass(2_000);
+        Read(_ensemble.Accept(), _earlier.Session, _earlier.Password).Call(new CloseSessionRequest());
+        _ensemble.Pass(2_000);
+
+        Assert.True(_ensemble.Ensemble.TryResume());
+        _ensemble.Pass(300);
+
+        Assert.Equal(ErrorCode.NoNode, _ensemble.Connect().Call(new ExistsRequest("/a")).Code);
+    }
+
+    [Fact]
+    public void A_third_party_client_keeps_its_session_only_without_ephemeral_znodes()
+    {
+        Assert.True(_ensemble.Ensemble.TryResume());
+        ClientUnderTest idle = _ensemble.Connect();
+        _ensemble.Ensemble.Suspend();
+        _ensemble.Pass(2_000);
+        ConnectionOrigin plain = ConnectionOrigin.InProcess with { RemembersAnswers = false };
+
+        ClientUnderTest holder = Read(_ensemble.Accept(plain), _earlier.Session, _earlier.Password);
+        ClientUnderTest reader = Read(_ensemble.Accept(plain), idle.Session, idle.Password);
+
+        Assert.Equal(CloseReason.Unreachable, holder.Sink.Closed);
+        Assert.Equal(idle.Session, reader.Session);
     }
 
     [Fact]

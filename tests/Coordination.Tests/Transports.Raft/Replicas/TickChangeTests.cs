@@ -76,6 +76,20 @@ public sealed class TickChangeTests : IDisposable
         Assert.Equal((true, (ushort?)50), (waiting.IsCompleted, TickFile.Read(disk)));
     });
 
+    [Fact]
+    public Task A_former_member_without_peers_waits_once_for_50_ticks() => Simulation.RunAsync(1, async simulation =>
+    {
+        File.WriteAllText(Stored, "format 1: 1000 ms\n");
+        var alone = new RaftReplicaOptions { Directory = _directory, TimeProvider = simulation.TimeProvider };
+
+        ValueTask waiting = TickChange.PassAsync(new DiskStorage(_directory), alone);
+
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(49.9));
+        Assert.Equal((false, true), (waiting.IsCompleted, File.Exists(Stored)));
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(0.2));
+        Assert.Equal((true, false), (waiting.IsCompleted, File.Exists(Stored)));
+    });
+
     [Theory, InlineData(""), InlineData("format 2: 50 ms"), InlineData("format 1: 0 ms"), InlineData("format 1: 5")]
     public void An_unknown_file_is_refused_with_its_name(string text)
     {

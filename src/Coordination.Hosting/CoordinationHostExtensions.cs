@@ -71,10 +71,15 @@ public static class CoordinationHostExtensions
     private static void Bind(
         CoordinationBuilder client, IConfigurationSection section, Action<CoordinationBuilder> configure)
     {
-        client.Services.AddSingleton(new ClientSection(client.Key, section));
-        client.Configure(options => new OptionsSection(section).ApplyTo(options));
-        client.Services.Configure<CoordinationHostingOptions>(
-            client.OptionsName, options => new OptionsSection(section).ApplyTo(options));
+        if (!client.Services.Any(one =>
+            one.ImplementationInstance is ClientSection bound && Equals(bound.Key, client.Key)))
+        {
+            var options = new OptionsSection(section);
+            client.Services.AddSingleton(new ClientSection(client.Key, section));
+            client.Configure(options.ApplyTo);
+            client.Services.Configure<CoordinationHostingOptions>(client.OptionsName, options.ApplyTo);
+        }
+
         configure(client);
     }
 }

@@ -76,6 +76,27 @@ public sealed class OptionsTests
         Assert.Equal(TimeSpan.FromSeconds(8), OptionsOf(builder).SessionTimeout);
     }
 
+    [Theory]
+    [InlineData(true, 8)]
+    [InlineData(false, 7)]
+    public void The_section_is_bound_once_by_the_first_call_on_the_host(bool isFirstOfHost, int seconds)
+    {
+        var builder = Hosts.Builder(
+            ("Coordination:SessionTimeout", "00:00:07"),
+            ("Coordination:Auth:0:Scheme", "digest"),
+            ("Coordination:Auth:0:Credentials", "me:secret"));
+        Action<CoordinationBuilder> first = c => c.Configure(own => own.SessionTimeout = TimeSpan.FromSeconds(8));
+        if (isFirstOfHost)
+            builder.AddCoordination(first);
+        else
+            builder.Services.AddCoordination(first);
+
+        builder.AddCoordination(c => c.UseInMemory());
+
+        CoordinationClientOptions options = OptionsOf(builder);
+        Assert.Equal((TimeSpan.FromSeconds(seconds), 1), (options.SessionTimeout, options.Auth.Count));
+    }
+
     [Fact]
     public void A_keyed_client_reads_the_section_of_its_key()
     {

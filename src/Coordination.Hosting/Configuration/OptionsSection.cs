@@ -38,6 +38,12 @@ internal sealed class OptionsSection(IConfigurationSection section)
     public void ApplyTo(CoordinationHostingOptions options) =>
         options.StartTimeout = Time(nameof(options.StartTimeout)) ?? options.StartTimeout;
 
+    /// <summary>Returns the keys of empty or missing digest credentials. Other schemes may need none.</summary>
+    public IEnumerable<string> FindEmptyCredentials() =>
+        section.GetSection(nameof(CoordinationClientOptions.Auth)).GetChildren()
+            .Where(static auth => auth["Scheme"] == "digest" && string.IsNullOrEmpty(auth["Credentials"]))
+            .Select(static auth => $"{auth.Path}:Credentials");
+
     // TimeSpan.TryParse reads a plain number as days, which nobody expects.
     private TimeSpan? Time(string key) => Read(key, (string? text, out TimeSpan value) =>
         TimeSpan.TryParse(text, CultureInfo.InvariantCulture, out value)

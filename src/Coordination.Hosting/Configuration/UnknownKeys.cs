@@ -46,6 +46,9 @@ internal static class UnknownKeys
     /// <summary>Returns null for an option, and for a section that resembles none.</summary>
     private static string? Describe(IConfigurationSection found, string[] options)
     {
+        // Auth is a list, so a value of its own is not read.
+        if (AreEqual(found.Key, nameof(CoordinationClientOptions.Auth)) && !string.IsNullOrEmpty(found.Value))
+            return $"{found.Path} (did you mean Auth:0:Scheme and Auth:0:Credentials?)";
         if (options.Any(option => AreEqual(option, found.Key)))
             return null;
 

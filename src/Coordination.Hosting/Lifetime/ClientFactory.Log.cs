@@ -14,5 +14,10 @@ internal static partial class ClientFactory
         [LoggerMessage(EventIds.KeysIgnored, LogLevel.Warning,
             "The configuration of the {Client} has keys without effect: {Keys}.")]
         public static partial void KeysIgnored(ILogger logger, string client, string keys);
+
+        [LoggerMessage(EventIds.NoCredentials, LogLevel.Warning,
+            "The configuration has no value for {Key}, so the {Client} authenticates with an empty user name. "
+            + "Set it to user:password.")]
+        public static partial void NoCredentials(ILogger logger, string key, string client);
     }
 }

@@ -32,6 +32,8 @@ internal static partial class ClientFactory
             string[] unknown = UnknownKeys.Find(configured.Section, all.Select(static one => $"{one.Key}"));
             if (unknown.Length > 0)
                 Log.KeysIgnored(logger, registration.DisplayName, string.Join(", ", unknown));
+            foreach (string empty in new OptionsSection(configured.Section).FindEmptyCredentials())
+                Log.NoCredentials(logger, empty, registration.DisplayName);
         }
 
         CoordinationClientOptions options =

@@ -8,6 +8,7 @@ namespace Coordination.Tests.Hosting;
 public sealed class UnknownKeysTests
 {
     private const int KeysIgnored = 6012;
+    private const int NoCredentials = 6013;
 
     [Theory]
     [InlineData("SesionTimeout", "Coordination:SesionTimeout (did you mean SessionTimeout?)")]
@@ -15,6 +16,7 @@ public sealed class UnknownKeysTests
     [InlineData("ConnectTimeout", "Coordination:ConnectTimeout (did you mean StartTimeout?)")]
     [InlineData("Auths:0:Scheme", "Coordination:Auths (did you mean Auth?)")]
     [InlineData("Auth:0:Credential", "Coordination:Auth:0:Credential (did you mean Credentials?)")]
+    [InlineData("Auth", "Coordination:Auth (did you mean Auth:0:Scheme and Auth:0:Credentials?)")]
     [InlineData("Servers", "Coordination:Servers")]
     public async Task A_key_without_effect_is_named_with_the_option_that_was_meant(string key, string expected)
     {
@@ -30,10 +32,25 @@ public sealed class UnknownKeysTests
     {
         HostLog log = LogOf(
             ("Coordination:sessionTimeout", "00:00:07"),
+            ("Coordination:Auth", ""), // An empty list in JSON.
             ("Coordination:orders:SessionTimeout", "00:00:08"),
             ("Coordination:application:Servers", "one"));
 
         Assert.DoesNotContain(KeysIgnored, log.Ids());
+    }
+
+    [Theory]
+    [InlineData("digest", "Coordination:Auth:0:Credentials", "", true)]
+    [InlineData("digest", "Other", "", true)]
+    [InlineData("digest", "Coordination:Auth:0:Credentials", "me:secret", false)]
+    [InlineData("ip", "Other", "", false)]
+    public async Task A_digest_without_credentials_is_named(string scheme, string key, string value, bool isNamed)
+    {
+        (string, string)[] configuration = [("Coordination:Auth:0:Scheme", scheme), (key, value)];
+
+        Assert.Equal(isNamed, LogOf(configuration).Ids().Contains(NoCredentials));
+        if (isNamed)
+            Assert.Contains("Coordination:Auth:0:Credentials", await LogOf(configuration).NextAsync(NoCredentials));
     }
 
     [Fact]

@@ -166,21 +166,15 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
         Exception reason = _state.Failure ?? new TimeoutException(
             $"The configuration at '{_paths[0]}' was not read within {_options.LoadTimeout.TotalSeconds} s; "
             + $"the client is {_client.State}. Raise {nameof(ConfigOptions.LoadTimeout)} if it needs longer.");
-        if (_file?.Read() is { } kept)
+        ConfigVersion<T> version = _file?.Load(_parser, reason) ?? throw reason;
+        lock (_sync)
         {
             // If the ensemble has shown a version meanwhile, that is newer than any file.
-            var version = new ConfigVersion<T>(_parser.ParseNext(kept, inForce: kept), kept, IsFromFile: true);
-            lock (_sync)
-            {
-                if (_state.Current is null)
-                    _state = _state with { Current = version };
-            }
-
-            Log.StartedFromFile(_logger, LevelOfFaults, _paths[0], _options.LastGoodFile, LoggedReason.Of(reason));
-            return;
+            if (_state.Current is null)
+                _state = _state with { Current = version };
         }
 
-        throw reason;
+        Log.StartedFromFile(_logger, LevelOfFaults, _paths[0], _options.LastGoodFile, LoggedReason.Of(reason));
     }
 
     // Returns after the first reading, or when the time is over.

@@ -1,15 +1,20 @@
 using Coordination.Recipes.ConfigSubscriptions;
+using Coordination.Tests.Client;
+using Coordination.Tests.Hosting;
 
 namespace Coordination.Tests.Recipes.ConfigSubscriptions;
 
 public sealed class LastGoodFileTests : IDisposable
 {
     private static readonly ConfigDocument[] Documents = [new("/limit", "7"u8.ToArray(), default)];
+    private static readonly IConfigParser<int> Refusing = ConfigParser.Create<int>(_ => throw new FormatException());
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("coordination-config-");
     private readonly string _file;
 
     public LastGoodFileTests() => _file = Path.Combine(_folder.FullName, ".limit.json");
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     public void Dispose() => _folder.Delete(recursive: true);
 
@@ -43,6 +48,36 @@ public sealed class LastGoodFileTests : IDisposable
         new LastGoodFile(_file, ["/limit"], isSubtree: false).Write(Documents);
 
         Assert.Equal(mode, File.GetUnixFileMode(_file));
+    }
+
+    [Theory]
+    [InlineData("broken", false)]
+    [InlineData("broken", true)]
+    [InlineData(null, false)] // A folder cannot be read as a file.
+    public async Task A_start_without_the_ensemble_names_a_file_that_it_cannot_use(string? content, bool isSubtree)
+    {
+        if (content is null)
+            Directory.CreateDirectory(_file);
+        else
+            File.WriteAllText(_file, content);
+        await using CoordinationClient client = CoordinationClient.Start([new SilentTransport()]);
+        var options = new ConfigOptions { LastGoodFile = _file, IsSubtree = isSubtree, LoadTimeout = TimeSpan.Zero };
+
+        var failure = await Assert.ThrowsAsync<TimeoutException>(
+            async () => await client.FollowConfigAsync("/limit", Refusing, options, Stop));
+
+        Assert.StartsWith("The configuration at '/limit' was not read within 0 s", failure.Message);
+        Assert.Contains($"'{_file}'", failure.Message);
+    }
+
+    [Fact]
+    public void A_broken_file_does_not_hide_that_the_document_is_missing()
+    {
+        var world = new InMemoryClient();
+        File.WriteAllText(_file, "broken");
+
+        Assert.Throws<ConfigMissingException>(() => world.Finish(
+            world.Connect().FollowConfigAsync("/limit", Refusing, new ConfigOptions { LastGoodFile = _file }, Stop)));
     }
 
     private static string Leave(string path, TimeSpan age)

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Hosting;
 
 namespace Coordination.Configuration.Hosts;
 
@@ -39,10 +40,27 @@ internal sealed class EarlyClient(ServiceProvider container, object? key) : IAsy
         services.AddKeyedSingleton(key, (_, _) => early);
         services.Replace(ServiceDescriptor.KeyedSingleton(key, static (provider, ofKey) =>
             provider.GetRequiredKeyedService<EarlyClient>(ofKey).Client));
+        ResolveWithHost(services, key);
         return early.Client;
     }
 
     public ValueTask DisposeAsync() => container.DisposeAsync();
+
+    // A host that never starts asks for no client, and would not dispose it. So building the host asks for it.
+    private static void ResolveWithHost(IServiceCollection services, object? key)
+    {
+        if (services.LastOrDefault(static one => one.ServiceType == typeof(IHost) && !one.IsKeyedService)
+            is not { ImplementationFactory: { } create } host)
+        {
+            return;
+        }
+
+        services[services.IndexOf(host)] = ServiceDescriptor.Describe(typeof(IHost), provider =>
+        {
+            provider.GetRequiredKeyedService<EarlyClient>(key);
+            return create(provider);
+        }, host.Lifetime);
+    }
 
     private sealed record Made(object? Key, EarlyClient Early);
 }

@@ -5,6 +5,7 @@ using Coordination.Transports.Raft;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 
 namespace Coordination.Tests.Configuration;
 
@@ -67,6 +68,26 @@ public sealed class OwnEnsembleTests : IDisposable
 
         Assert.Equal(1, host.Services.GetRequiredService<RaftReplica>().Ensemble.SessionCount);
         await host.StopAsync(Stop);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_host_that_has_not_started_ends_its_replica_when_it_is_disposed(bool triesToStart)
+    {
+        HostApplicationBuilder builder = Hosts.Builder();
+        builder.AddCoordination(c => c.UseRaft(options => options.Directory = _directory));
+        builder.Services.AddOptions<HostOptions>("invalid").Validate(_ => false).ValidateOnStart();
+        await builder.AddCoordinationConfigurationAsync("/a.yml", options => options.Optional = true, Stop);
+
+        using (IHost host = builder.Build())
+        {
+            if (triesToStart)
+                await Assert.ThrowsAsync<OptionsValidationException>(() => host.StartAsync(Stop));
+        }
+
+        await using RaftReplica again = RaftReplica.Start(new RaftReplicaOptions { Directory = _directory });
+        Assert.Equal(0, again.Ensemble.SessionCount);
     }
 
     private static async Task<IHost> StartAsync(Action<CoordinationBuilder> use)

@@ -61,10 +61,11 @@ public static class CoordinationConfigurationHostExtensions
         var early = new LateLogger();
         ConfigSubscription<IDictionary<string, string?>> subscription = await CoordinationConfigurationExtensions
             .AddAsync(builder.Configuration, path, client, options, early, cancellationToken).ConfigureAwait(false);
-        var hosted = new HostedConfiguration(subscription, options.LastGoodFile);
+        var hosted = new HostedConfiguration(
+            subscription, options.LastGoodFile, subscription.State.Current is { IsFromFile: true });
         builder.Services.AddSingleton(hosted);
         ConfigurationCheck.AddTo(builder.Services);
-        if (subscription.State.Current is { IsFromFile: true })
+        if (hosted.HasStartedFromFile)
             builder.Services.AddSingleton(new OfflineStart(options.ClientKey));
         builder.Services.AddSingleton<IHostedService>(provider =>
         {

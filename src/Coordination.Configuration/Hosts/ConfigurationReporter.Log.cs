@@ -12,7 +12,8 @@ internal sealed partial class ConfigurationReporter
         public static partial void Broken(ILogger logger, ZPath path, string reason);
 
         [LoggerMessage(EventIds.FromFile, LogLevel.Warning,
-            "The host could not read a valid configuration at '{Path}'. It uses the last good one, from '{File}'.")]
+            "The host could not read a valid configuration at '{Path}'. It started with the last good one, from "
+            + "'{File}'.")]
         public static partial void FromFile(ILogger logger, ZPath path, string? file);
 
         [LoggerMessage(EventIds.InForce, LogLevel.Information,

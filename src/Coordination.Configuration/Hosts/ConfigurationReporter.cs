@@ -13,15 +13,14 @@ internal sealed partial class ConfigurationReporter(HostedConfiguration configur
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        ConfigVersion<IDictionary<string, string?>>? ofFile = null;
+        // The ensemble's version may have arrived since. Values that were read before that are still the file's.
+        if (configuration.HasStartedFromFile)
+            Log.FromFile(logger, _subscription.Paths[0], configuration.LastGoodFile);
         try
         {
             await foreach (ConfigState<IDictionary<string, string?>> state in _subscription.WatchAsync(stoppingToken)
                 .ConfigureAwait(false))
             {
-                if (state.Current is { IsFromFile: true } kept && !ReferenceEquals(kept, ofFile))
-                    Log.FromFile(logger, _subscription.Paths[0], configuration.LastGoodFile);
-                ofFile = state.Current is { IsFromFile: true } ? state.Current : null;
                 if (state.Failure is { } failure)
                     Log.Broken(logger, _subscription.Paths[0], LoggedReason.Of(failure));
                 else if (state.Current is { IsFromFile: false } current)

@@ -100,6 +100,30 @@ public sealed class HostConfigurationTests
     }
 
     [Fact]
+    public async Task A_start_from_the_file_is_logged_though_a_version_has_arrived_since()
+    {
+        await using var ensemble = InMemoryEnsemble.Start();
+        await using CoordinationClient admin = await CoordinationClient.ConnectAsync(ensemble.Transport, null, Stop);
+        string file = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
+        await File.WriteAllTextAsync(file, "a: kept", Stop);
+        var log = new HostLog();
+        HostApplicationBuilder builder = Hosts.Builder();
+        builder.Logging.AddProvider(log);
+        builder.AddCoordination(c => c.UseInMemory(ensemble));
+        await builder.AddCoordinationConfigurationAsync("/common.yml", options => options.LastGoodFile = file, Stop);
+        Task changed = ChangeOf(builder.Configuration);
+        await admin.CreateAsync("/common.yml", "a: new"u8.ToArray(), cancellationToken: Stop);
+        await changed.WaitAsync(Stop);
+        File.Delete(file);
+
+        using IHost host = builder.Build();
+        await host.StartAsync(Stop);
+
+        Assert.Single(await log.UntilAsync(11002), static line => line.Id == 11004);
+        await host.StopAsync(Stop);
+    }
+
+    [Fact]
     public async Task A_version_that_is_not_in_force_degrades_the_health_of_the_host()
     {
         await using var ensemble = InMemoryEnsemble.Start();

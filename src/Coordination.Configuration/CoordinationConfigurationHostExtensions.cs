@@ -32,8 +32,10 @@ public static class CoordinationConfigurationHostExtensions
     /// <exception cref="RequestRejectedException">The client has no permission to read the document, and there is no
     /// last-good file.</exception>
     /// <remarks>
-    /// Call it after <c>AddCoordination</c>. It creates and connects the client of the host, and the host's services
-    /// get the same client. A health check of the host reports whether the newest version is in use.
+    /// <para>Call it after <c>AddCoordination</c>. It creates and connects the client of the host, and the host's
+    /// services get the same client. A health check of the host reports whether the newest version is in use.</para>
+    /// <para>Logging that was registered earlier, by type or by factory, is created twice: for the client, and for the
+    /// host. Add logging that must exist once, such as a file writer, after this call or as an instance.</para>
     /// </remarks>
     /// <example>
     /// System A has a document of its own above the common one:

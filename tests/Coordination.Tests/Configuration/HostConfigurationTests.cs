@@ -230,6 +230,33 @@ public sealed class HostConfigurationTests
         Assert.NotNull(services.GetRequiredService<ICoordinationClient>());
     }
 
+    [Theory]
+    [InlineData(true, 2)]
+    [InlineData(false, 1)]
+    public async Task A_logger_provider_is_created_once_only_if_it_is_added_after_the_load(bool isEarly, int expected)
+    {
+        int created = 0;
+        HostApplicationBuilder builder = Hosts.Builder();
+        builder.AddCoordination(c => c.UseInMemory());
+        if (isEarly)
+            builder.Services.AddSingleton(Create);
+        await builder.AddCoordinationConfigurationAsync("/common.yml", options => options.Optional = true, Stop);
+        if (!isEarly)
+            builder.Services.AddSingleton(Create);
+
+        using IHost host = builder.Build();
+        await host.StartAsync(Stop);
+
+        Assert.Equal(expected, created);
+        await host.StopAsync(Stop);
+
+        ILoggerProvider Create(IServiceProvider services)
+        {
+            created++;
+            return new HostLog();
+        }
+    }
+
     private static async Task<HealthReportEntry> HealthOf(IHost host)
     {
         HealthReport report = await host.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(Stop);

@@ -57,7 +57,9 @@ internal sealed class SessionExpiry(int tickMs)
     /// Counts a session as heard a number of ticks from now, unless its client is heard before. Another replica may
     /// still hear the client.
     /// </summary>
-    public void MarkHeardLater(ServedSession session, long ticks) => Move(session, _now + ticks);
+    /// <remarks>The present tick may be late. With too few ticks, the session would count as heard earlier.</remarks>
+    public void MarkHeardLater(ServedSession session, long ticks) =>
+        Move(session, _now + Math.Max(ticks, SessionClock.PauseTicks + 1));
 
     /// <summary>Notes the silence of a session without a connection, before an outage of the replica.</summary>
     public void Interrupt(ServedSession session) => session.SilentTicks =

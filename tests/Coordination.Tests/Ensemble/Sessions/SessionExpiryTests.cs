@@ -73,6 +73,21 @@ public class SessionExpiryTests
     }
 
     [Fact]
+    public void A_session_that_is_heard_later_is_not_due_sooner_although_the_tick_was_late()
+    {
+        var expiry = new SessionExpiry(tickMs: 100);
+        var moved = new ServedSession(new SessionId(1), timeoutMs: 1_000);
+        expiry.Add(moved);
+        var due = new List<ServedSession>();
+
+        expiry.MarkHeardLater(moved, ticks: 2);
+        for (long tick = SessionClock.PauseTicks; tick <= SessionClock.PauseTicks + 10; tick++)
+            expiry.Advance(tick, due);
+
+        Assert.Empty(due);
+    }
+
+    [Fact]
     public void However_late_the_ticks_come_nobody_is_due_before_the_time_out_has_passed_since_the_last_sign() =>
         Cases.ForAll(500, (byte[] gaps) =>
         {

@@ -30,8 +30,15 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
     /// <summary>The same for a cache that a search waits for. A hit saves about three such waits.</summary>
     private const int MostMissesOfWarm = 24;
 
+    /// <summary>
+    /// One in this many searches uses a cold cache, to find znodes that become hot. Gets at random are a sixth faster
+    /// than if every search used it. The number is prime, so that few patterns of requests hide their hot znodes.
+    /// </summary>
+    public const uint SearchesPerSample = 7;
+
     private Search[]? _searches; // Null until it is needed.
     private int _count;
+    private uint _sinceSample;
 
     // One bit for each of the last searches of the tree: 1 if the cache did not have its znode.
     private uint _misses;
@@ -50,6 +57,9 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
 
     /// <summary>Counts a search of the tree.</summary>
     public void CountSearch(bool isCached) => _misses = (_misses << 1) | (isCached ? 0u : 1u);
+
+    /// <summary>Decides whether the next search uses a cold cache. The others leave it alone.</summary>
+    public bool TakeSample() => (_sinceSample = (_sinceSample + 1) % SearchesPerSample) == 0;
 
     /// <summary>Adds any text as a path. Call <see cref="Fetch"/> after the last one.</summary>
     public void Add(ReadOnlySpan<char> path)

@@ -68,9 +68,7 @@ internal sealed class ZnodeStore
     public Znode? FindParent(ReadOnlySpan<char> path, out int slot) =>
         Find(path, text: null, out slot, isCounted: false);
 
-    /// <summary>
-    /// Like <c>Find</c>, but searches name by name from the root. The empty path is the root too.
-    /// </summary>
+    /// <summary>Like <c>Find</c>, but searches name by name from the root. The empty path is the root too.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)] // Inlined, it would use up the inlining budget of its callers.
     public Znode? Walk(ReadOnlySpan<char> path, out int slot)
     {
@@ -123,7 +121,8 @@ internal sealed class ZnodeStore
     }
 
     /// <summary>Returns the answer to a get, which the caller may keep.</summary>
-    public GetDataResponse AnswerGet(Znode znode) => _found.FindAnswer(znode) ?? MakeAnswer(znode);
+    public GetDataResponse AnswerGet(Znode znode) =>
+        LookAhead.IsCacheCold ? new(znode.ShareData(), znode.Stat) : _found.FindAnswer(znode) ?? MakeAnswer(znode);
 
     /// <summary>Adds the root. Call it once.</summary>
     public void Plant(Znode root)
@@ -290,9 +289,9 @@ internal sealed class ZnodeStore
     // The text is the path as a string, if the caller has one.
     private Znode? Find(ReadOnlySpan<char> path, string? text, out int slot, bool isCounted = true)
     {
-        ulong pathHash = PathHash.Of(_rootHash, path);
         if (isCounted && LookAhead.IsCacheCold)
-            return WalkFirst(path, text, pathHash, out slot);
+            return LookAhead.TakeSample() ? WalkFirst(path, text, out slot) : Walk(path, out slot);
+        ulong pathHash = PathHash.Of(_rootHash, path);
         Znode znode = _found.Find(pathHash, out slot, out string? hotPath);
         if (isCounted)
             LookAhead.CountSearch(isCached: !znode.IsNone);
@@ -305,8 +304,9 @@ internal sealed class ZnodeStore
 
     // The search does not wait for the cache, and updates it afterwards. Gets at random are a sixth faster for it.
     [MethodImpl(MethodImplOptions.NoInlining)] // Its locals would have to be cleared for each hot znode too.
-    private Znode? WalkFirst(ReadOnlySpan<char> path, string? text, ulong pathHash, out int slot)
+    private Znode? WalkFirst(ReadOnlySpan<char> path, string? text, out int slot)
     {
+        ulong pathHash = PathHash.Of(_rootHash, path);
         _found.FetchAhead(pathHash);
         Znode? found = Walk(path, out slot);
         bool isCached = !_found.Find(pathHash, out int cached, out string? hotPath).IsNone && cached == slot;

@@ -73,7 +73,8 @@ public sealed class LookAheadTests
         Assert.All(paths, path => tree.Stat(path));
         Assert.Equal(isLarge, tree.Tree.LookAhead.IsWorthwhile);
 
-        Assert.All(paths, path => tree.Stat(path));
+        for (int round = 0; round <= LookAhead.SearchesPerSample; round++)
+            Assert.All(paths, path => tree.Stat(path));
         Assert.False(tree.Tree.LookAhead.IsWorthwhile);
     }
 
@@ -122,7 +123,7 @@ public sealed class LookAheadTests
         Orderer tree = Large(out string[] paths);
         Assert.True(tree.Tree.LookAhead.IsWorthwhile);
 
-        for (int i = 0; i < 32; i++)
+        for (int i = 0; i < 16 * LookAhead.SearchesPerSample; i++)
             tree.Data(paths[0]);
 
         Assert.False(tree.Tree.LookAhead.IsWorthwhile);

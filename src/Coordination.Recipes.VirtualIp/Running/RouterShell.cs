@@ -193,6 +193,9 @@ internal sealed partial class RouterShell(
         return config.FindMistake() is null ? config : null;
     }
 
+    /// <summary>Does the same as <see cref="Rejoin"/> if the interface is up.</summary>
+    public VrrpRouterConfig? RejoinIfUp(TimeSpan now) => member.Link.IsUp ? Rejoin(now) : null;
+
     /// <summary>Does the same as <see cref="Rejoin"/> if the interface had no address a while ago.</summary>
     public VrrpRouterConfig? RejoinIfDue(TimeSpan now) => _rejoinAt <= now ? Rejoin(now) : null;
 

@@ -102,7 +102,11 @@ internal sealed class VrrpRunner : IAsyncDisposable
             _tell = tell;
             _priority = priority;
             foreach (RouterShell shell in _shells)
+            {
                 shell.Start(OnArrived, () => OnIsUpChanged(shell));
+                Reconfigure(shell, shell.RejoinIfUp(Now)); // The interface may be another one than at the opening.
+            }
+
             SetPriorities(Now);
             CarryOut(_group.Handle(VrrpEvent.Startup.Instance, Now));
             Settle();
@@ -215,10 +219,8 @@ internal sealed class VrrpRunner : IAsyncDisposable
     {
         lock (_gate)
         {
-            if (_isClosed)
-                return;
-            if (shell.Link.IsUp)
-                Reconfigure(shell, shell.Rejoin(Now));
+            if (!_isClosed)
+                Reconfigure(shell, shell.RejoinIfUp(Now));
             Run();
         }
 

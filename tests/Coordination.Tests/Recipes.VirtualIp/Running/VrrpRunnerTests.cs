@@ -132,7 +132,20 @@ public sealed class VrrpRunnerTests : IAsyncDisposable
 
         _link.Switch(isUp: true);
         Assert.Equal(VrrpState.Backup, State);
+        Assert.Equal(2, _network.Rejoined); // The first time was at the start.
+    }
+
+    [Fact]
+    public void An_interface_that_was_replaced_before_the_start_is_joined_again()
+    {
+        _link.Switch(isUp: false);
+        _network.Source = Address("10.0.0.9");
+        _link.Switch(isUp: true);
+
+        Start();
+
         Assert.Equal(1, _network.Rejoined);
+        Assert.Equal(Address("10.0.0.9"), _runner.Routers[0].Config.Source);
     }
 
     [Fact]
@@ -150,7 +163,7 @@ public sealed class VrrpRunnerTests : IAsyncDisposable
         Pass(3);
 
         Assert.Equal(Address("10.0.0.9"), _runner.Routers[0].Config.Source);
-        Assert.Equal((3, 3), (joined, _network.Rejoined));
+        Assert.Equal((4, 4), (joined, _network.Rejoined));
     }
 
     [Fact]

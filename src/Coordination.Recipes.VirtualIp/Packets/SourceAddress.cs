@@ -17,7 +17,10 @@ internal static class SourceAddress
         IEnumerable<LinkAddress> addresses, IReadOnlyList<VirtualAddress> virtualAddresses)
     {
         bool isIPv6 = virtualAddresses.Any(static address => address.IsIPv6);
-        LinkAddress? found = addresses.FirstOrDefault(own =>
+
+        // Another virtual router can have its address here. But a short lease of the host looks the same, so such an
+        // address is the last choice.
+        LinkAddress? found = addresses.OrderBy(static own => !own.BelongsToHost).FirstOrDefault(own =>
             own.IsUsable
             && own.Address.AddressFamily == (isIPv6 ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork)
             && (!isIPv6 || own.Address.IsIPv6LinkLocal)

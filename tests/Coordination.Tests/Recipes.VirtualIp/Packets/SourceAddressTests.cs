@@ -19,6 +19,17 @@ public sealed class SourceAddressTests
     public void Advertisements_come_from_the_first_address_that_stays(string virtualAddress, string expected) =>
         Assert.Equal(expected, $"{SourceAddress.Find(Own, [new(IPAddress.Parse(virtualAddress), 24)])}");
 
+    [Theory]
+    [InlineData("10.0.0.51", "10.0.0.52", "10.0.0.1", "10.0.0.1")]
+    [InlineData("fe80::51", "fe80::52", "fe80::1", "fe80:0:0:0:0:0:0:1")]
+    public void An_address_of_the_host_is_preferred_to_that_of_another_virtual_router(
+        string virtualAddress, string other, string own, string expected)
+    {
+        LinkAddress[] present = [Link(other), Link(own) with { BelongsToHost = true }];
+
+        Assert.Equal(expected, $"{SourceAddress.Find(present, [new(IPAddress.Parse(virtualAddress), 24)])}");
+    }
+
     [Fact]
     public void An_interface_without_an_address_has_no_source() =>
         Assert.Null(SourceAddress.Find([Own[0]], [new(IPAddress.Parse("10.0.0.100"), 24)]));

@@ -127,7 +127,7 @@ internal sealed class OwnerFactory
             AcceptsPackets = vrrp.AcceptsPackets,
         },
         VrrpSettings.SourceOf(vrrp, addresses),
-        isUnicast: VrrpSettings.PeersOf(vrrp, addresses).Count > 0,
+        VrrpSettings.PeersOf(vrrp, addresses),
         source => VrrpSettings.ToConfig(vrrp, addresses, _options.Priority, source),
         _clock,
         _logger);

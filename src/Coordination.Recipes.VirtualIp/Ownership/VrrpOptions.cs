@@ -62,7 +62,8 @@ public sealed class VrrpOptions
     public IList<IPAddress> UnicastPeers { get; } = [];
 
     /// <summary>
-    /// The address of this host that advertisements come from. Default: null, the first one of the interface.
+    /// The address of this host that the advertisements of its family come from. Unicast peers must list it. Default:
+    /// null, the first one of the interface. For IPv6 that is a link-local one, or a global one if a peer is global.
     /// </summary>
     public IPAddress? Source { get; set; }
 

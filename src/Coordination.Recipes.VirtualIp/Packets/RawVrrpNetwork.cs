@@ -74,6 +74,8 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
 
     private string Carrier => _settings.Carrier?.Invoke() ?? _settings.Interface;
 
+    private string SourceKind => !_isIPv6 ? "IPv4" : _settings.HasGlobalPeers ? "global IPv6" : "link-local IPv6";
+
     public void Start(Action arrived) => new SocketReader(_receiver, arrived).Start();
 
     public bool TryReceive(out VrrpPacket packet)
@@ -153,16 +155,15 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
         IsSourceOld = false;
         LinkInfo link = _kernel.Find(_settings.Interface) ?? throw Missing(_settings.Interface);
         LinkInfo carrier = _kernel.Find(Carrier) ?? throw Missing(Carrier);
-        Source = _settings.Source ?? FindSource(link) ?? throw new InvalidOperationException(_isIPv6
-            ? $"The interface {_settings.Interface} has no link-local IPv6 address to send advertisements from."
-            : $"The interface {_settings.Interface} has no IPv4 address to send advertisements from.");
+        Source = _settings.Source ?? FindSource(link) ?? throw new InvalidOperationException(
+            $"The interface {_settings.Interface} has no {SourceKind} address to send advertisements from.");
         _interfaceIndex = carrier.Index;
         _socketAddress = [];
         VrrpSocket.BindToInterface(_receiver, Encoding.UTF8.GetBytes(link.Name));
         VrrpSocket.BindToInterface(_sender, Encoding.UTF8.GetBytes(carrier.Name));
         if (_isIPv6)
             _sender.Bind(AddressBytes.OfIP(Source, carrier.Index));
-        if (!_settings.IsUnicast)
+        if (_settings.Peers.Count == 0)
             JoinGroup(link.Index);
     }
 
@@ -179,7 +180,8 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
     /// </summary>
     private VrrpAddress? FindSource(LinkInfo link)
     {
-        VrrpAddress? found = SourceAddress.Find(_kernel.ListAddresses(link.Index), _settings.Addresses());
+        VrrpAddress? found = SourceAddress.Find(
+            _kernel.ListAddresses(link.Index), _settings.Addresses(), _settings.HasGlobalPeers);
         IsSourceOld = found is null && _interfaceIndex > 0;
         return IsSourceOld ? Source : found;
     }

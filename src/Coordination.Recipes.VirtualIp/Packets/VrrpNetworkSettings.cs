@@ -21,10 +21,13 @@ internal sealed record VrrpNetworkSettings
     public required Func<IReadOnlyList<VirtualAddress>> Addresses { get; init; }
 
     /// <summary>
-    /// The source of advertisements; null for the primary IPv4 address or the link-local IPv6 address of the interface.
+    /// The source of advertisements; null for the address of the interface that <see cref="SourceAddress"/> finds.
     /// </summary>
     public VrrpAddress? Source { get; init; }
 
-    /// <summary>Whether the other routers are unicast peers. Then the multicast group is not joined.</summary>
-    public bool IsUnicast { get; init; }
+    /// <summary>The unicast peers. The multicast group is joined only if there is none.</summary>
+    public IReadOnlyList<VrrpAddress> Peers { get; init; } = [];
+
+    /// <summary>Whether the peers have global IPv6 addresses. Then they know this host by such an address.</summary>
+    public bool HasGlobalPeers => Peers.Any(static peer => peer.IsIPv6 && !peer.IsLinkLocal);
 }

@@ -13,10 +13,8 @@ internal sealed record VrrpMember(VrrpRouterConfig Config, IVrrpNetwork Network,
 {
     /// <summary>Opens an interface of this Linux host and its network for a virtual router.</summary>
     /// <param name="settings">The interface, and the virtual addresses, all of one family.</param>
-    /// <param name="source">
-    /// The source of advertisements; null for the primary IPv4 address or the link-local IPv6 address of the interface.
-    /// </param>
-    /// <param name="isUnicast">Whether the other routers are unicast peers.</param>
+    /// <param name="source">The source of advertisements; null for an address of the interface.</param>
+    /// <param name="peers">The unicast peers; none for multicast.</param>
     /// <param name="configure">Makes the settings of the virtual router. It is given the source.</param>
     /// <param name="clock">The clock of the runner.</param>
     /// <param name="logger">The log.</param>
@@ -26,7 +24,7 @@ internal sealed record VrrpMember(VrrpRouterConfig Config, IVrrpNetwork Network,
     /// <exception cref="InvalidOperationException">There is no such interface, or it has no address.</exception>
     /// <exception cref="IOException">The kernel refuses something for another reason.</exception>
     public static VrrpMember Open(
-        AddressLinkSettings settings, VrrpAddress? source, bool isUnicast,
+        AddressLinkSettings settings, VrrpAddress? source, IReadOnlyList<VrrpAddress> peers,
         Func<VrrpAddress, VrrpRouterConfig> configure, TimeProvider clock, ILogger logger)
     {
         var link = new LinuxAddressLink(settings, clock, logger);
@@ -36,10 +34,10 @@ internal sealed record VrrpMember(VrrpRouterConfig Config, IVrrpNetwork Network,
                 new VrrpNetworkSettings
                 {
                     Interface = settings.Interface,
-                    Carrier = isUnicast ? null : () => link.CarrierName, // Peers know the address of the interface.
+                    Carrier = peers.Count > 0 ? null : () => link.CarrierName, // Peers know the interface's address.
                     Addresses = () => link.Addresses,
                     Source = source,
-                    IsUnicast = isUnicast,
+                    Peers = peers,
                 },
                 logger);
             return new VrrpMember(configure(network.Source), network, link);

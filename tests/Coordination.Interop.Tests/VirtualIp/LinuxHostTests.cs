@@ -212,6 +212,21 @@ public sealed class LinuxHostTests
         await groups.WaitForAsync("224.0.0.18");
     }
 
+    [Fact]
+    public async Task Unicast_peers_with_global_IPv6_addresses_hear_each_other()
+    {
+        string[] common = ["--vrid", "51", "--advert-ms", "100", "--vip", "fd00::100/64"];
+        await using Lab lab = await Lab.CreateAsync();
+        foreach (int host in lab.Hosts)
+            await lab.ConfigureAsync(host, $"address add fd00::{host}/64 dev {Lab.Interface} nodad");
+        await using LabProcess lesser = lab.StartOurs(1, [.. common, "--priority", "100", "--unicast-peer", "fd00::2"]);
+        await lesser.WaitForAsync(StateLines.OursOwns);
+
+        await using LabProcess better = lab.StartOurs(2, [.. common, "--priority", "150", "--unicast-peer", "fd00::1"]);
+
+        Assert.Contains(StateLines.OursListens, await lesser.WaitForAsync("\"fd00::2\""), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("-net_raw", "CAP_NET_RAW")]
     [InlineData("-net_admin", "CAP_NET_ADMIN")]

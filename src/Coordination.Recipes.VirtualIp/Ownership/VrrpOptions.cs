@@ -57,7 +57,7 @@ public sealed class VrrpOptions
 
     /// <summary>
     /// The other hosts, for a network without multicast. With at least one, nothing is sent to the multicast group, or
-    /// accepted from it. Default: none.
+    /// accepted from it. Each family of the virtual addresses then needs peers of its own. Default: none.
     /// </summary>
     public IList<IPAddress> UnicastPeers { get; } = [];
 

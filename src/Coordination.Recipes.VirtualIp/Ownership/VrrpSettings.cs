@@ -64,6 +64,12 @@ internal static class VrrpSettings
         if (!options.AcceptsPackets && lifetime == Timeout.InfiniteTimeSpan)
             return "AcceptsPackets is false, so AddressLifetime must end: the kernel does not drop packets for ever.";
 
+        if (options.UnicastPeers.Count > 0 && PeersOf(options, addresses).Count == 0)
+        {
+            return $"UnicastPeers has no {(addresses[0].IsIPv6 ? "IPv6" : "IPv4")} address; it must have one for the "
+                + $"virtual address {addresses[0]}.";
+        }
+
         VrrpAddress source = SourceOf(options, addresses) ?? (addresses[0].IsIPv6 ? AnyIPv6 : AnyIPv4);
         return ToConfig(options, addresses, priority, source).FindMistake();
     }

@@ -66,6 +66,18 @@ public sealed class VirtualIpOptionsTests
         }));
     }
 
+    [Fact]
+    public void Unicast_needs_a_peer_for_each_family_of_addresses()
+    {
+        Contains("no IPv4 address", Vrrp(vrrp => vrrp.UnicastPeers.Add(IPAddress.Parse("fe80::2"))));
+        Contains("no IPv6 address", BothFamilies("10.0.0.2"));
+        Assert.Null(BothFamilies("10.0.0.2", "fe80::2"));
+
+        static string? BothFamilies(params string[] peers) => FindFault(Address, options => options
+            .UseVrrp(51, configure: vrrp => Array.ForEach(peers, peer => vrrp.UnicastPeers.Add(IPAddress.Parse(peer))))
+            .MoreAddresses.Add("fe80::64/64"));
+    }
+
     private static string? Vrrp(Action<VrrpOptions> configure) =>
         FindFault(Address, options => options.UseVrrp(51, configure: configure));
 

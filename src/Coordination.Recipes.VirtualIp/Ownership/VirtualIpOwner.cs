@@ -34,6 +34,7 @@ public sealed partial class VirtualIpOwner : IAsyncDisposable
     private AddressLease? _lease;
     private Fitness _fitness;
     private int _priority;
+    private bool _hasBegun;
     private bool _isPaused;
     private bool _isReleasing;
     private long _takeovers;
@@ -160,6 +161,9 @@ public sealed partial class VirtualIpOwner : IAsyncDisposable
     /// <summary>
     /// Waits until this process owns the address. A paused process does not own it before <see cref="Resume"/>.
     /// </summary>
+    /// <remarks>
+    /// A host takes part only after its services have started. So do not wait in the <c>StartAsync</c> of a service.
+    /// </remarks>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     /// <exception cref="ObjectDisposedException">This object was disposed, or another one of its group.</exception>
     public async ValueTask<ILease> WaitForOwnershipAsync(CancellationToken cancellationToken = default)
@@ -178,10 +182,13 @@ public sealed partial class VirtualIpOwner : IAsyncDisposable
     /// Gives the address up for maintenance, and takes no part until <see cref="Resume"/>. It returns when the address
     /// is off the interface: with VRRP when another process has taken it over, or after 0.7 s.
     /// </summary>
+    /// <remarks>While a host starts its services, the call returns at once, and the process begins paused.</remarks>
     /// <param name="cancellationToken">Ends the waiting. The process pauses in any case.</param>
     public async ValueTask PauseAsync(CancellationToken cancellationToken = default)
     {
         SetPaused(true);
+        if (!Volatile.Read(ref _hasBegun))
+            return;
         VirtualIpStatus? seen = null;
         while ((seen = await _status.NextAsync(seen, cancellationToken).ConfigureAwait(false)) is not null)
         {
@@ -212,7 +219,12 @@ public sealed partial class VirtualIpOwner : IAsyncDisposable
     internal VirtualIpOwner Begin()
     {
         Telemetry.Add(this);
-        _arbiter.Start(_fitness, Take);
+        lock (_turn) // A pause either counts from the start, or sees that it has to wait.
+        {
+            Volatile.Write(ref _hasBegun, true);
+            _arbiter.Start(_fitness, Take);
+        }
+
         _tracker.Start();
         return this;
     }

@@ -201,6 +201,25 @@ public sealed class TreeOwnerTests
         }).Ended;
     });
 
+    [Fact]
+    public Task A_pause_before_the_host_has_started_returns_and_holds() => Simulation.RunAsync(1, async simulation =>
+    {
+        simulation.InMemory();
+        await simulation.Spawn("first", async process =>
+        {
+            await using VirtualIpOwner owner = Create(process, _first, priority: 100, preempts: false);
+
+            Assert.True(owner.PauseAsync().AsTask().IsCompletedSuccessfully);
+
+            owner.Begin();
+            await process.TimeProvider.DelayAsync(5 * Second);
+            Assert.Equal(VirtualIpState.Fault, owner.Status.State);
+            Assert.False(_first.HasAddresses);
+            owner.Resume();
+            await owner.WaitForOwnershipAsync();
+        }).Ended;
+    });
+
     private static VirtualIpOwner Start(
         SimulatedProcess process, FakeLink link, int priority = 100, bool preempts = false) =>
         Create(process, link, priority, preempts).Begin();

@@ -41,6 +41,27 @@ internal static class KernelSettings
     }
 
     /// <summary>
+    /// Lets an interface accept IPv4 packets whose source is an address of this host, and returns whether it has
+    /// dropped them so far. It changes nothing if the setting cannot be changed.
+    /// </summary>
+    public static bool AcceptLocalSources(string name)
+    {
+        string path = PathOf("ipv4", name, "accept_local");
+        try
+        {
+            if (Read(path) != "0" || Read(PathOf("ipv4", "all", "accept_local")) != "0")
+                return false;
+            File.WriteAllText(path, "1");
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // The interface has just gone, or a container may not change it. The caller asks the operator to.
+        }
+
+        return true;
+    }
+
+    /// <summary>
     /// Prepares an interface with a virtual MAC address. Only this one may answer for its addresses, and it makes none
     /// by itself, as another host has the same MAC address.
     /// </summary>

@@ -36,4 +36,12 @@ internal interface IVrrpNetwork : IDisposable
     /// may have another address.
     /// </summary>
     void Rejoin();
+
+    /// <summary>
+    /// Lets IPv4 packets arrive whose source is an address of this host. Call it for each advertisement that comes from
+    /// a virtual address: its sender must still be heard while this host has that address.
+    /// </summary>
+    void AcceptLocalSources()
+    {
+    }
 }

@@ -39,6 +39,7 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
     private readonly byte[] _packet = new byte[IPHeader.MaxBytes + VrrpLimits.MaxMessageBytes];
     private int _interfaceIndex;
     private int _groupIndex; // The interface on which the group was joined; 0 for none.
+    private bool _acceptsLocalSources; // Whether the setting was seen to since the network was joined.
     private ushort _identification;
     private VrrpAddress _destination;
     private byte[] _socketAddress = []; // Of the last destination; empty if there is none.
@@ -123,6 +124,15 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
         }
     }
 
+    public void AcceptLocalSources()
+    {
+        if (_acceptsLocalSources)
+            return;
+        _acceptsLocalSources = true;
+        if (KernelSettings.AcceptLocalSources(_settings.Interface))
+            Log.LocalSourcesNeeded(_logger, _settings.Interface);
+    }
+
     public void Dispose()
     {
         _receiver?.Dispose(); // Null if the constructor has failed, as is the next one.
@@ -152,7 +162,7 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
     // What joins a group tells the switches so. They must not learn the virtual MAC address from a host that stands by.
     private void Join()
     {
-        IsSourceOld = false;
+        (IsSourceOld, _acceptsLocalSources) = (false, false);
         LinkInfo link = _kernel.Find(_settings.Interface) ?? throw Missing(_settings.Interface);
         LinkInfo carrier = _kernel.Find(Carrier) ?? throw Missing(Carrier);
         Source = _settings.Source ?? FindSource(link) ?? throw new InvalidOperationException(

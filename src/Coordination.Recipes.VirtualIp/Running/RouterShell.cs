@@ -2,6 +2,7 @@ using System.Numerics;
 using Coordination.Recipes.VirtualIp.Links;
 using Coordination.Recipes.VirtualIp.Packets;
 using Coordination.Vrrp;
+using Coordination.Vrrp.States;
 using Microsoft.Extensions.Logging;
 
 namespace Coordination.Recipes.VirtualIp.Running;
@@ -96,6 +97,10 @@ internal sealed partial class RouterShell(
             out VrrpRefusal refusal))
         {
             Refuse(refusal, packet.Source);
+        }
+        else if (IsFromVirtualIPv4Address(heard))
+        {
+            member.Network.AcceptLocalSources();
         }
 
         return true;
@@ -214,6 +219,10 @@ internal sealed partial class RouterShell(
         next = now + Silence;
         return true;
     }
+
+    // An address owner sends from its primary address, which can be the virtual one (RFC 9568 §5.1.1.1).
+    private bool IsFromVirtualIPv4Address(VrrpAdvertisement heard) => !heard.Source.IsIPv6
+        && router.Config.Addresses.Contains(heard.Source) && Admission.Judge(router.Config, heard) == VrrpRefusal.None;
 
     private void Take(TimeSpan now)
     {

@@ -19,6 +19,26 @@ public sealed class PreemptionTests
         Assert.Contains(StateLines.OursOwns, first, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("version 3")]
+    [InlineData("virtual MAC")]
+    public async Task An_address_owner_that_sends_from_the_address_gets_it_back(string name)
+    {
+        await using Lab lab = await Lab.CreateForSlowTestAsync("keepalived");
+        Dialect dialect = Dialect.Of(name).Patient;
+        string configuration = $"{dialect.ConfigurationFor(priority: 255)}\nmcast_src_ip 10.99.0.100";
+        await using LabProcess first = await lab.StartKeepalivedAsync(2, configuration);
+        await first.WaitForAsync(StateLines.KeepalivedOwns);
+        await using LabProcess ours = lab.StartOurs(1, dialect.ArgumentsFor(priority: 250));
+        await ours.WaitForAsync(StateLines.OursListens);
+        await first.EndAsync();
+        await ours.WaitForAsync(StateLines.OursOwns);
+
+        await using LabProcess second = await lab.StartKeepalivedAsync(2, configuration);
+
+        Assert.Contains("10.99.0.100", await ours.WaitForAsync(StateLines.OursListens), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_priority_that_is_typed_in_moves_the_address()
     {

@@ -18,6 +18,8 @@ internal sealed class ScriptedNetwork(VrrpAddress source) : IVrrpNetwork
 
     public int Rejoined { get; private set; }
 
+    public bool AcceptsLocalSources { get; private set; }
+
     public bool IsDisposed { get; private set; }
 
     public void Start(Action arrived) => _tell = arrived;
@@ -32,6 +34,8 @@ internal sealed class ScriptedNetwork(VrrpAddress source) : IVrrpNetwork
     }
 
     public void Rejoin() => Rejoined++;
+
+    public void AcceptLocalSources() => AcceptsLocalSources = true;
 
     public void Dispose() => IsDisposed = true;
 

@@ -282,6 +282,21 @@ public sealed class VrrpRunnerTests : IAsyncDisposable
         Assert.Equal(1, counters.RefusedFor(VrrpRefusal.OwnAddress));
     }
 
+    [Fact]
+    public void Local_sources_are_accepted_only_for_a_router_that_sends_from_a_virtual_address()
+    {
+        VrrpRouterConfig owner = Own with { Source = Own.Addresses[0] };
+        Start();
+
+        _network.Deliver(Other, priority: 255);
+        _network.Deliver(owner, priority: 255, ttl: 254);
+        _network.Deliver(owner with { Vrid = 52 }, priority: 255);
+        Assert.False(_network.AcceptsLocalSources);
+
+        _network.Deliver(owner, priority: 255);
+        Assert.True(_network.AcceptsLocalSources);
+    }
+
     private static VirtualAddress Virtual(string text) => new(IPAddress.Parse(text), 24);
 
     private static VrrpAddress Address(string text) => new(IPAddress.Parse(text).GetAddressBytes());

@@ -156,6 +156,33 @@ public sealed class TreeOwnerTests
         });
 
     [Fact]
+    public Task A_refusal_is_a_fault_until_the_process_is_elected_again() =>
+        Simulation.RunAsync(1, async simulation =>
+        {
+            simulation.InMemory();
+            _first.Refuses = true;
+            simulation.Spawn("first", async process =>
+            {
+                await using VirtualIpOwner owner = Start(process, _first);
+                await process.TimeProvider.DelayAsync(10 * Second);
+                _first.Refuses = false;
+                await process.TimeProvider.DelayAsync(60 * Second);
+                Assert.Equal(VirtualIpState.Fault, owner.Status.State);
+
+                await owner.WaitForOwnershipAsync();
+                Assert.True(_first.HasAddresses);
+            });
+            await simulation.TimeProvider.DelayAsync(Second);
+            simulation.Spawn("second", async process =>
+            {
+                await using VirtualIpOwner owner = Start(process, _second);
+                await process.TimeProvider.DelayAsync(90 * Second);
+            });
+
+            await simulation.RunUntilQuietAsync();
+        });
+
+    [Fact]
     public Task A_process_without_a_carrier_does_not_stand() => Simulation.RunAsync(1, async simulation =>
     {
         simulation.InMemory();

@@ -24,13 +24,13 @@ public static class CoordinationConfigurationHostExtensions
     /// <param name="cancellationToken">Cancels the loading.</param>
     /// <exception cref="InvalidOperationException">The host has no client. Call <c>AddCoordination</c>
     /// first.</exception>
-    /// <exception cref="TimeoutException">The ensemble did not answer in time, and there is no last-good
+    /// <exception cref="TimeoutException">The ensemble did not answer in time, and there is no usable last-good
     /// file.</exception>
-    /// <exception cref="ConfigMissingException">The document does not exist, and there is no last-good
+    /// <exception cref="ConfigMissingException">The document does not exist, and there is no usable last-good
     /// file.</exception>
-    /// <exception cref="FormatException">The document is invalid, and there is no last-good file.</exception>
+    /// <exception cref="FormatException">The document is invalid, and there is no usable last-good file.</exception>
     /// <exception cref="RequestRejectedException">The client has no permission to read the document, and there is no
-    /// last-good file.</exception>
+    /// usable last-good file.</exception>
     /// <remarks>
     /// <para>Call it after <c>AddCoordination</c>. It creates and connects the client of the host, and the host's
     /// services get the same client. A health check of the host reports whether the newest version is in use.</para>

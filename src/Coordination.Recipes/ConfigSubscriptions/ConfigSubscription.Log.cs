@@ -23,6 +23,10 @@ public sealed partial class ConfigSubscription<T>
             "The last good configuration could not be written to '{File}'. {Reason}")]
         public static partial void FileNotWritten(ILogger logger, string? file, string reason);
 
+        [LoggerMessage(EventIds.ConfigFileUnusable, LogLevel.Warning,
+            "The last good configuration in '{File}' cannot be used. {Reason}")]
+        public static partial void FileUnusable(ILogger logger, string? file, string reason);
+
         [LoggerMessage(EventIds.ConfigEnded, LogLevel.Error,
             "The subscription to '{Path}' has ended by an unexpected error. The previous settings stay.")]
         public static partial void Ended(ILogger logger, Exception failure, ZPath path);

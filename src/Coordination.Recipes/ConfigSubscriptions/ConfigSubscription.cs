@@ -166,7 +166,9 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
         Exception reason = _state.Failure ?? new TimeoutException(
             $"The configuration at '{_paths[0]}' was not read within {_options.LoadTimeout.TotalSeconds} s; "
             + $"the client is {_client.State}. Raise {nameof(ConfigOptions.LoadTimeout)} if it needs longer.");
-        ConfigVersion<T> version = _file?.Load(_parser, reason) ?? throw reason;
+        ConfigVersion<T> version = _file?.Load(
+            _parser, reason, fault => Log.FileUnusable(_logger, _options.LastGoodFile, LoggedReason.Of(fault)))
+            ?? throw reason;
         lock (_sync)
         {
             // If the ensemble has shown a version meanwhile, that is newer than any file.

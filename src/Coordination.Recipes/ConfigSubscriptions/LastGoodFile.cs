@@ -58,7 +58,8 @@ internal sealed class LastGoodFile(string file, IReadOnlyList<ZPath> paths, bool
     /// <summary>Returns the version for a start. An unusable file counts as no file, and the start fails.</summary>
     /// <param name="parser">The application's parser.</param>
     /// <param name="reason">Why the ensemble gave no version. It is thrown if the file has none either.</param>
-    public ConfigVersion<T> Load<T>(IConfigParser<T> parser, Exception reason)
+    /// <param name="report">Gets the fault of a file that cannot be read or parsed.</param>
+    public ConfigVersion<T> Load<T>(IConfigParser<T> parser, Exception reason, Action<Exception> report)
     {
         Exception? failure = null;
         try
@@ -69,13 +70,13 @@ internal sealed class LastGoodFile(string file, IReadOnlyList<ZPath> paths, bool
         catch (Exception unusable)
         {
             // The parser belongs to the application, and may throw anything.
-            failure = unusable;
+            report(failure = unusable);
         }
 
         // Other reasons are faults in the ensemble. Their types and messages say what to mend.
         throw reason is not TimeoutException ? reason : new TimeoutException(
             $"{reason.Message} The last-good file '{file}' cannot be used. "
-                + (failure?.Message ?? "It is missing, or does not have these documents."),
+                + (failure?.Message ?? "It is missing, broken, or without these documents."),
             failure);
     }
 

@@ -43,6 +43,7 @@ internal static class EventIds
     public const int ConfigFileNotWritten = 7702;
     public const int ConfigEnded = 7703;
     public const int ConfigHistoryStays = 7704;
+    public const int ConfigFileUnusable = 7705;
     public const int PoolNotFollowing = 7800;
     public const int SlicesNotFollowed = 7801;
     public const int SliceEnded = 7802;

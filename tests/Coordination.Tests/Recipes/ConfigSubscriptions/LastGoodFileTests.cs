@@ -1,5 +1,6 @@
 using Coordination.Recipes.ConfigSubscriptions;
 using Coordination.Tests.Client;
+using Coordination.Tests.Ensemble;
 using Coordination.Tests.Hosting;
 
 namespace Coordination.Tests.Recipes.ConfigSubscriptions;
@@ -75,9 +76,13 @@ public sealed class LastGoodFileTests : IDisposable
     {
         var world = new InMemoryClient();
         File.WriteAllText(_file, "broken");
+        using var log = new RecordingLogger();
+        var options = new ConfigOptions { LastGoodFile = _file, LoggerFactory = log };
 
-        Assert.Throws<ConfigMissingException>(() => world.Finish(
-            world.Connect().FollowConfigAsync("/limit", Refusing, new ConfigOptions { LastGoodFile = _file }, Stop)));
+        Assert.Throws<ConfigMissingException>(
+            () => world.Finish(world.Connect().FollowConfigAsync("/limit", Refusing, options, Stop)));
+
+        Assert.Contains(_file, Assert.Single(log.Lines, line => line.Id == 7705).Text);
     }
 
     private static string Leave(string path, TimeSpan age)

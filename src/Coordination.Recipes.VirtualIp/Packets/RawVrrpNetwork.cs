@@ -39,7 +39,7 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
     private readonly byte[] _packet = new byte[IPHeader.MaxBytes + VrrpLimits.MaxMessageBytes];
     private int _interfaceIndex;
     private int _groupIndex; // The interface on which the group was joined; 0 for none.
-    private bool _acceptsLocalSources; // Whether the setting was seen to since the network was joined.
+    private int _acceptingIndex; // The interface whose setting for local sources was checked; 0 for none.
     private ushort _identification;
     private VrrpAddress _destination;
     private byte[] _socketAddress = []; // Of the last destination; empty if there is none.
@@ -126,9 +126,9 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
 
     public void AcceptLocalSources()
     {
-        if (_acceptsLocalSources)
+        if (_acceptingIndex == _interfaceIndex)
             return;
-        _acceptsLocalSources = true;
+        _acceptingIndex = _interfaceIndex;
         if (KernelSettings.AcceptLocalSources(_settings.Interface))
             Log.LocalSourcesNeeded(_logger, _settings.Interface);
     }
@@ -162,7 +162,7 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
     // What joins a group tells the switches so. They must not learn the virtual MAC address from a host that stands by.
     private void Join()
     {
-        (IsSourceOld, _acceptsLocalSources) = (false, false);
+        IsSourceOld = false;
         LinkInfo link = _kernel.Find(_settings.Interface) ?? throw Missing(_settings.Interface);
         LinkInfo carrier = _kernel.Find(Carrier) ?? throw Missing(Carrier);
         Source = _settings.Source ?? FindSource(link) ?? throw new InvalidOperationException(

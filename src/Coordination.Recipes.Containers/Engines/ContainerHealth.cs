@@ -6,7 +6,7 @@ public enum ContainerHealth
     /// <summary>The container has no health check.</summary>
     None,
 
-    /// <summary>The container has just started, and no check has succeeded yet.</summary>
+    /// <summary>The container has just started or was paused, and no check has succeeded since.</summary>
     Starting,
 
     /// <summary>The last check succeeded.</summary>

@@ -46,18 +46,18 @@ internal static class ContainerReader
     };
 
     /// <summary>
-    /// Docker calls every container with a health check unhealthy as soon as it has ended. It was so before only if
-    /// enough checks in a row have failed.
+    /// Docker calls every container with a health check unhealthy as soon as it has ended or is paused. After a pause
+    /// it stays so until a check succeeds. The container is really unhealthy only if enough checks in a row failed.
     /// </summary>
     private static ContainerHealth HealthOf(ContainerInspectResponse inspected)
     {
         ContainerHealth told = StatusText.HealthOf(inspected.State?.Health?.Status);
-        if (told != ContainerHealth.Unhealthy
-            || StatusText.StatusOf(inspected.State?.Status) != ContainerStatus.Exited)
-            return told;
         long failures = inspected.State?.Health?.FailingStreak ?? 0;
         long retries = inspected.Config?.Healthcheck?.Retries ?? 0;
-        return failures >= (retries > 0 ? retries : DefaultRetries) ? told : ContainerHealth.None;
+        if (told != ContainerHealth.Unhealthy || failures >= (retries > 0 ? retries : DefaultRetries))
+            return told;
+        return StatusText.StatusOf(inspected.State?.Status) == ContainerStatus.Exited
+            ? ContainerHealth.None : ContainerHealth.Starting;
     }
 
     /// <summary>A container also has the names that other containers link to, such as <c>/web/db</c>.</summary>

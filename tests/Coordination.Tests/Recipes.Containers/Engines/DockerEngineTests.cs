@@ -92,6 +92,27 @@ public sealed class DockerEngineTests
     }
 
     [Theory]
+    [InlineData("paused", 0, ContainerHealth.Starting)]
+    [InlineData("running", 0, ContainerHealth.Starting)]
+    [InlineData("running", 1, ContainerHealth.Starting)]
+    [InlineData("running", 2, ContainerHealth.Unhealthy)]
+    public async Task A_pause_does_not_make_a_container_unhealthy(string status, int failures, ContainerHealth expected)
+    {
+        string answer = $$$"""
+            {"Id":"c1","State":{"Status":"{{{status}}}",
+            "Health":{"Status":"unhealthy","FailingStreak":{{{failures}}},"Log":[]}},
+            "Config":{"Image":"web:1","Healthcheck":{"Test":["CMD","check"],"Retries":2}}
+            }
+            """;
+        await using var socket = new DockerSocket(exchange => exchange.AnswerAsync(answer));
+        await using DockerEngine engine = socket.Connect();
+
+        ContainerDetails? found = await engine.InspectAsync("c1", Token);
+
+        Assert.Equal(expected, found?.Health);
+    }
+
+    [Theory]
     [InlineData(0, false)]
     [InlineData(3, true)]
     public async Task A_restart_by_the_engine_is_told_from_a_start(int restarts, bool wasRestarted)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Coordination.Recipes.Containers.Engines;
 using Coordination.Recipes.Containers.Registration;
 using Coordination.Recipes.Diagnostics;
@@ -177,13 +178,21 @@ internal sealed partial class EngineFollower(
         }
 
         await _grace.EndAsync().ConfigureAwait(false);
-        foreach (string[] some in table.Take(listed, clock.GetUtcNow()).Chunk(MostInspections))
-            await Task.WhenAll(some.Select(id => InspectAsync(id, connection))).ConfigureAwait(false);
+        var doubtful = new ConcurrentQueue<string>(table.Take(listed, clock.GetUtcNow()));
+        await Task.WhenAll(Enumerable.Range(0, MostInspections).Select(_ => InspectEachAsync(doubtful, connection)))
+            .ConfigureAwait(false);
         connection.ThrowIfCancellationRequested(); // Else some inspections have been given up.
         if (!_isSynced)
             Log.Followed(logger, listed.Count);
         _isSynced = true;
         synced();
+    }
+
+    /// <summary>One of several loops over the same queue. If an inspection hangs, the other loops go on.</summary>
+    private async Task InspectEachAsync(ConcurrentQueue<string> ids, CancellationToken connection)
+    {
+        while (ids.TryDequeue(out string? id))
+            await InspectAsync(id, connection).ConfigureAwait(false);
     }
 
     private async Task InspectAsync(string id, CancellationToken connection)

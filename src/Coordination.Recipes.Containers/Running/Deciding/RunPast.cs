@@ -27,6 +27,12 @@ internal sealed record RunPast
     /// </summary>
     public ContainerRunState? End { get; init; }
 
+    /// <summary>
+    /// Whether a container was started for the present request. If it is gone without an <see cref="End"/>, somebody
+    /// else has removed it.
+    /// </summary>
+    public bool WasStarted { get; init; }
+
     /// <summary>The failures in a row.</summary>
     public int FailureCount { get; init; }
 
@@ -45,6 +51,7 @@ internal sealed record RunPast
         ExaminedStart = told.State is ContainerRunState.BackingOff or ContainerRunState.Succeeded
             or ContainerRunState.Failed ? told.StartedAt : "",
         End = told.State is ContainerRunState.Succeeded or ContainerRunState.Failed ? told.State : told.EndedAs,
+        WasStarted = told.State is ContainerRunState.Running or ContainerRunState.Unhealthy or ContainerRunState.Paused,
         FailureCount = told.FailureCount,
         Problem = told.Problem,
         LogTail = told.LogTail,
@@ -52,7 +59,16 @@ internal sealed record RunPast
 
     /// <summary>The request has changed.</summary>
     /// <param name="isSameWork">Whether it asks for the same as before, so that it is not done again.</param>
-    public RunPast AfterChange(bool isSameWork) => None with { Limits = Limits, End = isSameWork ? End : null };
+    public RunPast AfterChange(bool isSameWork) =>
+        None with { Limits = Limits, End = isSameWork ? End : null, WasStarted = isSameWork && WasStarted };
+
+    /// <summary>Somebody has removed a container that must not be started again.</summary>
+    public RunPast AfterRemoval() => this with
+    {
+        End = ContainerRunState.Failed,
+        FailureCount = FailureCount + 1,
+        Problem = "The container was removed before the runner saw how it ended.",
+    };
 
     /// <summary>A step has failed.</summary>
     public RunPast AfterFailure(string problem, TimeSpan now, BackOff backOff) => this with

@@ -62,6 +62,8 @@ internal static class RunRule
     {
         if (sight.Past.End is { } end)
             return Rest(end);
+        if (sight.Past.WasStarted && request.Restart == ContainerRestart.Never)
+            return new RunDecision(RunStep.Examine, ContainerRunState.Failed);
         if (HoldBack(sight) is { } waiting)
             return waiting;
         bool mustPull = sight.Past.Image == ImageSight.Missing

@@ -91,6 +91,19 @@ internal sealed class HostedRun(string name, ContainerReport? told)
         return before;
     }
 
+    /// <summary>Takes the result of a look.</summary>
+    /// <param name="container">The container; null if the engine has none.</param>
+    /// <param name="tag">What its labels say; null if it is not one of this runner.</param>
+    public void See(ContainerDetails? container, RunTag? tag)
+    {
+        ContainerId = tag is null ? null : container?.Id;
+        bool hasStarted = tag is not null && tag.Since == Wish?.Since && tag.Fingerprint == Wish?.Fingerprint
+            && container?.Status is ContainerStatus.Running or ContainerStatus.Paused or ContainerStatus.Exited;
+
+        // Without the claim, the runner removes the container itself. If the claim comes back, the work begins anew.
+        Past = Past with { WasStarted = IsClaimed != false && (Past.WasStarted || hasStarted) };
+    }
+
     /// <summary>The engine has this container.</summary>
     public void Find(ContainerSummary container, RunTag tag)
     {

@@ -110,7 +110,8 @@ internal sealed class RunActor(
 
     private async ValueTask<RunPast> ExamineAsync(RunSight sight, string id, CancellationToken cancellationToken)
     {
-        ContainerDetails ended = sight.Container ?? throw new InvalidOperationException("There is no container.");
+        if (sight.Container is not { } ended)
+            return sight.Past.AfterRemoval();
         ContainerRestart restart = sight.Request.Restart;
         IReadOnlyList<string> tail = _tailLines > 0 && RunPast.FailureOf(ended, restart) is not null
             ? await ReadTailAsync(id, cancellationToken).ConfigureAwait(false) : [];

@@ -193,7 +193,7 @@ internal sealed class RunTable(string runner)
         RunTag? tag = container is null ? null : RunTag.Of(container.Labels, runner);
         lock (_sync)
         {
-            run.ContainerId = tag is null ? null : container?.Id;
+            run.See(container, tag);
             HostedRun[] group = OthersOf(run);
             var sight = new RunSight
             {

@@ -1,0 +1,68 @@
+using Coordination.Recipes.Containers.Running;
+
+namespace Coordination.Tests.Recipes.Containers.Running;
+
+/// <summary>Somebody removes a container before the runner has seen how it ended.</summary>
+public sealed class RemovedJobTests
+{
+    private static readonly ContainerRequest Job = RunnerWorld.Request() with { Restart = ContainerRestart.Never };
+
+    [Theory]
+    [InlineData(ContainerRestart.Never, ContainerRunState.Failed, 1)]
+    [InlineData(ContainerRestart.OnFailure, ContainerRunState.Running, 2)]
+    public Task A_container_that_is_removed_by_force_follows_its_restart_policy(
+        ContainerRestart restart, ContainerRunState expected, int startCount) => RunnerWorld.RunAsync(async world =>
+    {
+        await using ContainerRunner runner = world.Start();
+        await world.AskAsync(Job with { Restart = restart });
+
+        await world.Engine.RemoveAsync("web-1", force: true);
+        await world.PassAsync(5);
+
+        Assert.Equal((expected, startCount), ((await world.SeeAsync()).State, StartCountOf(world)));
+    });
+
+    [Fact]
+    public Task A_job_that_is_removed_between_two_runners_is_not_started_again() => RunnerWorld.RunAsync(async world =>
+    {
+        await using (world.Start())
+            await world.AskAsync(Job);
+        world.Engine.Die(world.Container().Id);
+        world.Engine.Remove(world.Container().Id);
+
+        await using ContainerRunner later = world.Start();
+        await world.PassAsync(5);
+
+        (ContainerRunState state, ContainerReport report) = await world.SeeAsync();
+        Assert.Equal((ContainerRunState.Failed, 1), (state, StartCountOf(world)));
+        Assert.Equal("The container was removed before the runner saw how it ended.", report.Problem);
+    });
+
+    [Fact]
+    public Task A_job_that_is_replaced_starts_anew() => RunnerWorld.RunAsync(async world =>
+    {
+        await using ContainerRunner runner = world.Start();
+        await world.AskAsync(Job);
+
+        ContainerRun next = await world.AskAsync(Job with { Spec = Job.Spec with { Command = ["again"] } });
+
+        Assert.Equal((ContainerRunState.Running, 2), (next.State, StartCountOf(world)));
+    });
+
+    [Fact]
+    public Task A_job_that_was_stopped_with_its_claim_starts_anew_with_it() => RunnerWorld.RunAsync(async world =>
+    {
+        await using ContainerRunner runner = world.Start();
+        ZPath claim = await world.Client.CreateAsync("/slice");
+        await world.AskAsync(Job with { Claim = new ContainerClaim { Id = "slice-1", Znode = claim } });
+
+        await world.Client.DeleteAsync(claim);
+        await world.PassAsync(1);
+        await world.Client.CreateAsync(claim);
+        await world.PassAsync(1);
+
+        Assert.Equal((ContainerRunState.Running, 2), ((await world.SeeAsync()).State, StartCountOf(world)));
+    });
+
+    private static int StartCountOf(RunnerWorld world) => world.Engine.Acts.Count(static act => act == "start web-1");
+}

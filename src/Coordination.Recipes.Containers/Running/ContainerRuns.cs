@@ -5,6 +5,7 @@ using Coordination.Recipes.Containers.Running.Documents;
 using Coordination.Recipes.Diagnostics;
 using Coordination.Recipes.Internal;
 using Coordination.Recipes.WaitingLine;
+using Coordination.Requests;
 
 namespace Coordination.Recipes.Containers.Running;
 
@@ -219,18 +220,18 @@ public sealed class ContainerRuns
         {
             try
             {
+                ICoordinationTransaction change = request.Claim is null
+                    ? _client.Transaction() : await FenceAsync(path, cancellationToken).ConfigureAwait(false);
+
                 // An old answer may show the same request, although another client has changed it.
                 if (await _client.TryGetAsync(path, Newest, cancellationToken).ConfigureAwait(false) is not { } present)
-                {
-                    return (await _client.CreateWithStatAsync(path, data, cancellationToken).ConfigureAwait(false))
-                        .Stat.Czxid;
-                }
-
+                    return await CreateAsync(path, data, request, cancellationToken).ConfigureAwait(false);
                 if (present.Data.Span.SequenceEqual(data))
                     return present.Stat.Mzxid;
                 CheckClaim(RunCodec.ReadRequest(present), request.Claim?.FencingToken);
-                return (await _client.SetAsync(path, data, present.Stat.Version, cancellationToken)
-                    .ConfigureAwait(false)).Mzxid;
+                IReadOnlyList<OperationResult> results = await change.Set(path, data, present.Stat.Version)
+                    .CommitAsync(options: null, cancellationToken).ConfigureAwait(false);
+                return results[^1].Stat.GetValueOrDefault().Mzxid;
             }
             catch (RequestRejectedException overtaken) when (
                 overtaken.Code is ErrorCode.NodeExists or ErrorCode.BadVersion)
@@ -246,6 +247,29 @@ public sealed class ContainerRuns
         }
     }
 
+    /// <summary>Creates a request. With a claim, it raises the parent's version for <see cref="FenceAsync"/>.</summary>
+    private async ValueTask<Zxid> CreateAsync(
+        ZPath path, byte[] data, ContainerRequest request, CancellationToken cancellationToken)
+    {
+        if (request.Claim is null)
+            return (await _client.CreateWithStatAsync(path, data, cancellationToken).ConfigureAwait(false)).Stat.Czxid;
+
+        // Both operations have one zxid, and older servers omit the stat of the create (ZOOKEEPER-4026).
+        IReadOnlyList<OperationResult> results = await _client.Transaction().Set(path.Parent, data: default)
+            .Create(path, data).CommitAsync(options: null, cancellationToken).ConfigureAwait(false);
+        return results[0].Stat.GetValueOrDefault().Mzxid;
+    }
+
+    /// <summary>
+    /// Begins a transaction that fails if a request with a claim is created on the host from now on. Call it before the
+    /// request is read. The version of the request is not enough: if it is deleted and made again, it may be the same.
+    /// </summary>
+    private async ValueTask<ICoordinationTransaction> FenceAsync(ZPath path, CancellationToken cancellationToken)
+    {
+        Stat? parent = await _client.ExistsAsync(path.Parent, options: null, cancellationToken).ConfigureAwait(false);
+        return _client.Transaction().Check(path.Parent, parent?.Version ?? 0);
+    }
+
     private static void CheckClaim(RunWish present, long? fencingToken)
     {
         if (fencingToken < present.Request?.Claim?.FencingToken)
@@ -259,13 +283,18 @@ public sealed class ContainerRuns
     private async ValueTask<bool> DeleteClaimedAsync(
         ZPath path, long fencingToken, CancellationToken cancellationToken)
     {
-        // A request that was deleted and made again may have the same version, so an old answer does not do.
-        while (await _client.TryGetAsync(path, Newest, cancellationToken).ConfigureAwait(false) is { } present)
+        while (true)
         {
+            ICoordinationTransaction change = await FenceAsync(path, cancellationToken).ConfigureAwait(false);
+
+            // An old answer may show no request, or that of an earlier claim.
+            if (await _client.TryGetAsync(path, Newest, cancellationToken).ConfigureAwait(false) is not { } present)
+                return false;
             CheckClaim(RunCodec.ReadRequest(present), fencingToken);
             try
             {
-                await _client.DeleteAsync(path, present.Stat.Version, cancellationToken).ConfigureAwait(false);
+                await change.Delete(path, present.Stat.Version).CommitAsync(options: null, cancellationToken)
+                    .ConfigureAwait(false);
                 return true;
             }
             catch (RequestRejectedException overtaken) when (
@@ -274,8 +303,6 @@ public sealed class ContainerRuns
                 // Somebody else has changed or deleted it: look again.
             }
         }
-
-        return false;
     }
 
     private ValueTask<bool> DeleteAsync(ZPath path, CancellationToken cancellationToken) =>

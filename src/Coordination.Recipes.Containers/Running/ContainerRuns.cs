@@ -71,7 +71,8 @@ public sealed class ContainerRuns
 
     /// <summary>
     /// Takes a request back, and waits until the host has removed the container. If the host has no runner, the call
-    /// does not wait: the next runner of the host removes the container.
+    /// does not wait: the next runner of the host removes the container. If the deletion has to be repeated, as after a
+    /// lost answer, a request that was written in the meantime stays.
     /// </summary>
     /// <param name="host">The name of the host.</param>
     /// <param name="name">The name of the container.</param>
@@ -106,8 +107,8 @@ public sealed class ContainerRuns
         ArgumentException.ThrowIfNullOrWhiteSpace(host);
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
         ZPath path = _paths.Requests(host) / name;
-        await RepeatedCall.WriteAsync(
-            _client, token => DeleteClaimedAsync(path, fencingToken, token), PassingRefusal.Is, cancellationToken)
+        await RepeatedDeletion.RunAsync(
+            _client, deletion => DeleteClaimedAsync(path, fencingToken, deletion, cancellationToken), cancellationToken)
             .ConfigureAwait(false);
         await WaitUntilRemovedAsync(host, name, cancellationToken).ConfigureAwait(false);
     }
@@ -279,9 +280,9 @@ public sealed class ContainerRuns
         }
     }
 
-    /// <summary>Deletes a request unless it belongs to a later claim. Returns false if there is none.</summary>
+    /// <summary>Deletes a request unless it belongs to a later claim. Returns whether it did.</summary>
     private async ValueTask<bool> DeleteClaimedAsync(
-        ZPath path, long fencingToken, CancellationToken cancellationToken)
+        ZPath path, long fencingToken, RepeatedDeletion deletion, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -291,6 +292,8 @@ public sealed class ContainerRuns
             if (await _client.TryGetAsync(path, Newest, cancellationToken).ConfigureAwait(false) is not { } present)
                 return false;
             CheckClaim(RunCodec.ReadRequest(present), fencingToken);
+            if (!deletion.TryBegin(present.Stat))
+                return false;
             try
             {
                 await change.Delete(path, present.Stat.Version).CommitAsync(options: null, cancellationToken)
@@ -306,7 +309,12 @@ public sealed class ContainerRuns
     }
 
     private ValueTask<bool> DeleteAsync(ZPath path, CancellationToken cancellationToken) =>
-        RepeatedCall.WriteAsync(
-            _client, token => _client.DeleteRecursiveAsync(path, options: null, token), PassingRefusal.Is,
-            cancellationToken);
+        RepeatedDeletion.RunAsync(
+            _client, deletion => DeleteAsync(path, deletion, cancellationToken), cancellationToken);
+
+    private async ValueTask<bool> DeleteAsync(
+        ZPath path, RepeatedDeletion deletion, CancellationToken cancellationToken) =>
+        await _client.ExistsAsync(path, Newest, cancellationToken).ConfigureAwait(false) is { } present
+        && deletion.TryBegin(present)
+        && await _client.DeleteRecursiveAsync(path, options: null, cancellationToken).ConfigureAwait(false);
 }

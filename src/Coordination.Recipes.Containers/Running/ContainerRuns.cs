@@ -133,7 +133,7 @@ public sealed class ContainerRuns
         await RepeatedCall.UntilAnsweredAsync(
             _client, token => _client.SyncAsync(Path, options: null, token), PassingRefusal.Is, cancellationToken)
             .ConfigureAwait(false);
-        await foreach (ContainerRunView view in WatchAsync(_paths.Host(host), cancellationToken).ConfigureAwait(false))
+        await foreach (ContainerRunView view in WatchOneAsync(host, name, cancellationToken).ConfigureAwait(false))
         {
             ContainerRun? run = view.Find(host, name);
             seen = run?.State;
@@ -162,7 +162,7 @@ public sealed class ContainerRuns
     /// <exception cref="RequestRejectedException">This process has no right to read it.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     public IAsyncEnumerable<ContainerRunView> WatchAsync(CancellationToken cancellationToken = default) =>
-        WatchAsync(Path, cancellationToken);
+        WatchAsync(Path, options: null, cancellationToken);
 
     private async ValueTask WaitUntilRemovedAsync(string host, string name, CancellationToken cancellationToken)
     {
@@ -180,7 +180,7 @@ public sealed class ContainerRuns
     {
         ContainerRunState? seen = null;
         using IDisposable waiting = ReportWait(host, $"the container '{name}' to be removed", () => seen);
-        await foreach (ContainerRunView view in WatchAsync(_paths.Host(host), cancellationToken).ConfigureAwait(false))
+        await foreach (ContainerRunView view in WatchOneAsync(host, name, cancellationToken).ConfigureAwait(false))
         {
             if (view.Find(host, name) is not { } left || left.Revision != Zxid.None)
                 return; // Somebody may ask for it again meanwhile.
@@ -203,10 +203,19 @@ public sealed class ContainerRuns
         _ => $"its state is {seen}",
     };
 
-    private async IAsyncEnumerable<ContainerRunView> WatchAsync(
-        ZPath path, [EnumeratorCancellation] CancellationToken cancellationToken)
+    /// <summary>Follows one container and the runner of its host. Other containers are listed, but not read.</summary>
+    private IAsyncEnumerable<ContainerRunView> WatchOneAsync(
+        string host, string name, CancellationToken cancellationToken)
     {
-        ZnodeCache cache = await _client.CacheAsync(path, options: null, cancellationToken).ConfigureAwait(false);
+        (ZPath root, ZPath requests, ZPath reports) = (_paths.Host(host), _paths.Requests(host), _paths.Reports(host));
+        HashSet<ZPath> needed = [root, _paths.Runner(host), requests, requests / name, reports, reports / name];
+        return WatchAsync(root, new CacheOptions { Filter = needed.Contains }, cancellationToken);
+    }
+
+    private async IAsyncEnumerable<ContainerRunView> WatchAsync(
+        ZPath path, CacheOptions? options, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        ZnodeCache cache = await _client.CacheAsync(path, options, cancellationToken).ConfigureAwait(false);
         await using (cache.ConfigureAwait(false))
         {
             await foreach (CacheSnapshot snapshot in cache.WatchAsync(cancellationToken).ConfigureAwait(false))

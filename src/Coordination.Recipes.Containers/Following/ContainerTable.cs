@@ -62,6 +62,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
             EventRule.Verdict verdict = EventRule.Decide(entry.Known, change);
             mustInspect = verdict.MustInspect && !entry.IsInspected;
             entry.Version = ++_lastVersion;
+            entry.HasEndedByList = false;
             changed = Note(change.ContainerId, entry, verdict.Next);
         }
 
@@ -69,12 +70,19 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
         return mustInspect;
     }
 
+    /// <summary>Call it before the engine is asked for its list. Pass the result on with that list.</summary>
+    public int BeginList()
+    {
+        lock (_sync)
+            return _lastVersion;
+    }
+
     /// <summary>
     /// Takes the engine's list. Returns the containers that have to be inspected: those that the list shows otherwise
     /// than the events, those that it does not show, and all after a loss of the engine or a change of this machine's
     /// address.
     /// </summary>
-    public List<string> Take(IReadOnlyList<ContainerSummary> listed, DateTimeOffset now)
+    public List<string> Take(IReadOnlyList<ContainerSummary> listed, int version, DateTimeOffset now)
     {
         var doubtful = new List<string>();
         var confirmed = new List<ZPath>();
@@ -83,12 +91,17 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
         {
             _standing = Standing.Followed;
             foreach (Entry entry in _entries.Values)
+            {
                 entry.IsOutdated |= hasMoved;
+                entry.HasEndedByList = entry.Version <= version;
+            }
+
             HashSet<string> missing = [.. _entries.Keys];
             foreach (ContainerSummary container in listed)
             {
                 missing.Remove(container.Id);
                 Entry entry = Find(container.Id);
+                entry.HasEndedByList &= InstanceMaker.StateOf(container.Status) is null;
                 if (entry.Known is not { } known || !ListRule.Agrees(known, container, now))
                 {
                     doubtful.Add(container.Id);
@@ -132,7 +145,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
             Entry entry = Find(id);
             if (entry.Version != version)
                 return false;
-            entry.IsInspected = entry.IsOutdated = false;
+            entry.IsInspected = entry.IsOutdated = entry.HasEndedByList = false;
             entry.IsConfirmed = true;
             changed = Note(id, entry, TrackedContainer.Of(details, entry.Known, maker.Value));
         }
@@ -141,14 +154,24 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
         return true;
     }
 
-    /// <summary>An inspection has failed. The next list tries again.</summary>
+    /// <summary>
+    /// An inspection has failed. If the list says that the container has ended, it is removed. Otherwise the next list
+    /// tries again.
+    /// </summary>
     public void GiveUpInspection(string id)
     {
+        ZPath[] changed;
         lock (_sync)
         {
-            if (_entries.TryGetValue(id, out Entry? entry))
-                entry.IsInspected = false;
+            if (!_entries.TryGetValue(id, out Entry? entry))
+                return;
+            entry.IsInspected = false;
+            if (!entry.HasEndedByList)
+                return;
+            changed = Note(id, entry, next: null);
         }
+
+        records.Push(changed);
     }
 
     /// <summary>The engine is lost: nobody knows what its containers do.</summary>
@@ -238,6 +261,11 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
         /// tells of a restart while the engine is lost, and the list is too coarse to show each.
         /// </summary>
         public bool IsOutdated { get; set; }
+
+        /// <summary>
+        /// Whether the last list did not show the container as running or paused, and nothing newer is known.
+        /// </summary>
+        public bool HasEndedByList { get; set; }
 
         /// <summary>Whether an inspection is under way.</summary>
         public bool IsInspected { get; set; }

@@ -165,6 +165,7 @@ internal sealed partial class EngineFollower(
     private async ValueTask ListAsync(CancellationToken connection)
     {
         IReadOnlyList<ContainerSummary> listed;
+        int version = table.BeginList();
         try
         {
             listed = await SilenceLimit.AskAsync(
@@ -178,7 +179,7 @@ internal sealed partial class EngineFollower(
         }
 
         await _grace.EndAsync().ConfigureAwait(false);
-        var doubtful = new ConcurrentQueue<string>(table.Take(listed, clock.GetUtcNow()));
+        var doubtful = new ConcurrentQueue<string>(table.Take(listed, version, clock.GetUtcNow()));
         await Task.WhenAll(Enumerable.Range(0, MostInspections).Select(_ => InspectEachAsync(doubtful, connection)))
             .ConfigureAwait(false);
         connection.ThrowIfCancellationRequested(); // Else some inspections have been given up.

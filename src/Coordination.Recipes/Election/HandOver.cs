@@ -6,6 +6,9 @@ namespace Coordination.Recipes.Election;
 /// <summary>Writes the grant for the next candidate and leaves the line, in one transaction.</summary>
 internal sealed class HandOver(ICoordinationClient client, ZPath election, Contender leader)
 {
+    /// <summary>Whether the outcome of an attempt was unknown.</summary>
+    public bool MayBeDone { get; private set; }
+
     /// <summary>Hands the leadership over; false if there is nobody to take it, or if it was lost.</summary>
     public async ValueTask<bool> RunAsync(CancellationToken cancellationToken)
     {
@@ -27,7 +30,7 @@ internal sealed class HandOver(ICoordinationClient client, ZPath election, Conte
             }
             catch (OutcomeUnknownException unknown)
             {
-                // The next look at the grant tells.
+                MayBeDone = true; // The next look at the grant tells.
                 await PassingRefusal.PassFailureAsync(client, unknown, either.Token).ConfigureAwait(false);
             }
             catch (SessionExpiredException)

@@ -70,7 +70,11 @@ public sealed class Leadership : ILease, IGuardingLease
     /// leader that dies.
     /// </summary>
     /// <param name="cancellationToken">Stops the waiting. The term is over in any case.</param>
-    /// <returns>Whether another candidate has taken the leadership over.</returns>
+    /// <returns>Whether another candidate has taken the leadership over. False also if the session was lost before
+    /// that was known.</returns>
+    /// <exception cref="RequestRejectedException">The hand-over was refused. This process resigns instead.</exception>
+    /// <exception cref="OutcomeUnknownException">The next candidate may have the leadership, but a later request was
+    /// refused. The term is over.</exception>
     public async ValueTask<bool> HandOverAsync(CancellationToken cancellationToken = default)
     {
         if (!PlantedBugs.IsOn(PlantedRecipeBugs.LeadsAfterHandOver))
@@ -80,18 +84,25 @@ public sealed class Leadership : ILease, IGuardingLease
             _candidacy.GiveUp();
         }
 
+        var handOver = new HandOver(_client, _grant.Election, _candidacy.Contender);
         bool isHandedOver = false;
         try
         {
-            var handOver = new HandOver(_client, _grant.Election, _candidacy.Contender);
-            isHandedOver = await handOver.RunAsync(cancellationToken).ConfigureAwait(false);
+            try
+            {
+                isHandedOver = await handOver.RunAsync(cancellationToken).ConfigureAwait(false);
+            }
+            finally
+            {
+                End();
+                ValueTask released = ReleaseAsync();
+                if (!cancellationToken.IsCancellationRequested)
+                    await released.ConfigureAwait(false);
+            }
         }
-        finally
+        catch (RequestRejectedException late) when (isHandedOver || handOver.MayBeDone)
         {
-            End();
-            ValueTask released = ReleaseAsync();
-            if (!cancellationToken.IsCancellationRequested)
-                await released.ConfigureAwait(false);
+            throw LateRefusal.Of(late);
         }
 
         return isHandedOver;

@@ -1,4 +1,5 @@
 using Coordination.Recipes.Containers.Running;
+using Coordination.Recipes.Election;
 using Coordination.Recipes.Placement;
 using Coordination.Recipes.Pooling;
 using Coordination.Recipes.Queues;
@@ -89,6 +90,39 @@ public sealed class LateRefusalTests
         Reconnect();
 
         _world.Finish(put);
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public void A_hand_over_is_unknown(bool mayWrite)
+    {
+        Leadership first = _world.Finish(_client.Election("/e").WaitAsync());
+        ValueTask<Leadership> second = _world.Connect().Election("/e").WaitAsync();
+        _world.Clock.RunPosted();
+
+        AssertUnknown(() => first.HandOverAsync().AsTask(), IsWrite, mayWrite);
+
+        Assert.True(_world.Finish(second).IsHeld);
+    }
+
+    [Fact]
+    public void A_hand_over_is_unknown_if_only_the_release_after_it_is_refused()
+    {
+        Leadership first = _world.Finish(_client.Election("/e").WaitAsync());
+        ValueTask<Leadership> second = _world.Connect().Election("/e").WaitAsync();
+        _world.Clock.RunPosted();
+        _server.Refuses = static request => request is DeleteRequest ? ErrorCode.NoAuth : null;
+
+        Assert.IsType<OutcomeUnknownException>(_world.Fails(new ValueTask(first.HandOverAsync().AsTask())));
+        Assert.True(_world.Finish(second).IsHeld);
+    }
+
+    [Fact]
+    public void A_hand_over_that_is_refused_at_once_stays_refused()
+    {
+        Leadership first = _world.Finish(_client.Election("/e").WaitAsync());
+        _server.Refuses = static request => IsRead(request) ? ErrorCode.NoAuth : null;
+
+        Assert.Equal(ErrorCode.NoAuth, _world.Rejects(first.HandOverAsync()).Code);
     }
 
     [Fact]

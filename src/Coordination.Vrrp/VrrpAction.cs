@@ -64,6 +64,12 @@ internal abstract record VrrpAction
     public sealed record Differs(VrrpMismatch Mismatch, VrrpAdvertisement Advertisement) : VrrpAction;
 
     /// <summary>
+    /// An accepted advertisement came from a virtual address, as that of an address owner can (RFC 9568 §5.1.1.1). This
+    /// host must still hear the sender while it has that address itself.
+    /// </summary>
+    public sealed record HeardVirtualSource(VrrpAddress Source) : VrrpAction;
+
+    /// <summary>
     /// Two routers hold the addresses: this one is Active, and hears another one that is. The better router wins at
     /// once. Frequent conflicts mean that advertisements are lost.
     /// </summary>

@@ -121,6 +121,8 @@ internal sealed class VrrpRouter
         if (mismatch != _memory.Mismatch && mismatch != VrrpMismatch.None)
             _memory.Add(new VrrpAction.Differs(mismatch, heard));
         _memory.Mismatch = mismatch;
+        if (Config.Addresses.Contains(heard.Source))
+            _memory.Add(new VrrpAction.HeardVirtualSource(heard.Source));
 
         if (State == VrrpState.Active)
             Active.Hear(_memory, heard);

@@ -41,24 +41,23 @@ internal static class KernelSettings
     }
 
     /// <summary>
-    /// Lets an interface accept IPv4 packets whose source is an address of this host, and returns whether it has
-    /// dropped them so far. It changes nothing if the setting cannot be changed.
+    /// Returns the sysctl that lets an interface accept IPv4 packets whose source is an address of this host; null if
+    /// it accepts them already.
     /// </summary>
-    public static bool AcceptLocalSources(string name)
+    public static string? FindSettingForLocalSources(string name)
     {
-        string path = PathOf("ipv4", name, "accept_local");
+        const string Setting = "accept_local";
         try
         {
-            if (Read(path) != "0" || Read(PathOf("ipv4", "all", "accept_local")) != "0")
-                return false;
-            File.WriteAllText(path, "1");
+            if (Read(PathOf("ipv4", name, Setting)) != "0" || Read(PathOf("ipv4", "all", Setting)) != "0")
+                return null;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            // The interface has just gone, or a container may not change it. The caller asks the operator to.
+            // The interface has just gone, or a container hides the setting. It is off by default.
         }
 
-        return true;
+        return $"net.ipv4.conf.{name.Replace('.', '/')}.{Setting}"; // sysctl writes eth0.7 as eth0/7.
     }
 
     /// <summary>

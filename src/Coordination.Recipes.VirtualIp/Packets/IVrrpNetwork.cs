@@ -38,10 +38,8 @@ internal interface IVrrpNetwork : IDisposable
     void Rejoin();
 
     /// <summary>
-    /// Lets IPv4 packets arrive whose source is an address of this host. Call it for each advertisement that comes from
-    /// a virtual address: its sender must still be heard while this host has that address.
+    /// Returns the kernel setting that must be switched on to receive IPv4 packets whose source is an address of this
+    /// host; null if they arrive already.
     /// </summary>
-    void AcceptLocalSources()
-    {
-    }
+    string? FindSettingForLocalSources();
 }

@@ -12,10 +12,5 @@ internal sealed partial class RawVrrpNetwork
 
         [LoggerMessage(EventIds.NotJoined, LogLevel.Warning, "VRRP does not run on {Name}: {Reason}")]
         public static partial void NotJoined(ILogger logger, string name, string reason);
-
-        [LoggerMessage(EventIds.LocalSourcesNeeded, LogLevel.Warning,
-            "A router on {Name} sends from a virtual address. This host needs the kernel setting accept_local of the "
-            + "interface to hear it while it has that address. This process tries to switch it on. Set it at boot.")]
-        public static partial void LocalSourcesNeeded(ILogger logger, string name);
     }
 }

@@ -39,7 +39,6 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
     private readonly byte[] _packet = new byte[IPHeader.MaxBytes + VrrpLimits.MaxMessageBytes];
     private int _interfaceIndex;
     private int _groupIndex; // The interface on which the group was joined; 0 for none.
-    private int _acceptingIndex; // The interface whose setting for local sources was checked; 0 for none.
     private ushort _identification;
     private VrrpAddress _destination;
     private byte[] _socketAddress = []; // Of the last destination; empty if there is none.
@@ -124,14 +123,7 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
         }
     }
 
-    public void AcceptLocalSources()
-    {
-        if (_acceptingIndex == _interfaceIndex)
-            return;
-        _acceptingIndex = _interfaceIndex;
-        if (KernelSettings.AcceptLocalSources(_settings.Interface))
-            Log.LocalSourcesNeeded(_logger, _settings.Interface);
-    }
+    public string? FindSettingForLocalSources() => KernelSettings.FindSettingForLocalSources(_settings.Interface);
 
     public void Dispose()
     {

@@ -68,6 +68,8 @@ internal static class Rehearsal
 
         public bool TrySend(VrrpAddress destination, ReadOnlySpan<byte> message) => true;
 
+        public string? FindSettingForLocalSources() => null;
+
         public void Rejoin()
         {
         }

@@ -25,6 +25,12 @@ internal sealed partial class RouterShell
             "{Source} also acted as the owner of virtual router {Vrid}. The two hosts may not hear each other.")]
         public static partial void Conflict(ILogger logger, string source, string vrid);
 
+        [LoggerMessage(EventIds.LocalSourcesNeeded, LogLevel.Warning,
+            "Another host of virtual router {Vrid} sends from the virtual address {Source}. After a takeover this host "
+            + "will not hear it, and both will own the address. Set the sysctl {Setting} to 1 on this host, or let the "
+            + "other host send from another address.")]
+        public static partial void LocalSourcesNeeded(ILogger logger, string vrid, string source, string setting);
+
         [LoggerMessage(EventIds.AdvertisementLate, LogLevel.Warning,
             "An advertisement of virtual router {Vrid} was {DelayMs} ms late. Other hosts may take over.")]
         public static partial void Late(ILogger logger, string vrid, long delayMs);

@@ -2,7 +2,6 @@ using System.Numerics;
 using Coordination.Recipes.VirtualIp.Links;
 using Coordination.Recipes.VirtualIp.Packets;
 using Coordination.Vrrp;
-using Coordination.Vrrp.States;
 using Microsoft.Extensions.Logging;
 
 namespace Coordination.Recipes.VirtualIp.Running;
@@ -40,6 +39,7 @@ internal sealed partial class RouterShell(
     private TimeSpan? _rejoinAt;
     private TimeSpan _nextDifference;
     private TimeSpan _nextConflict;
+    private TimeSpan _nextSourceCheck;
     private bool _acceptsPackets;
     private bool _hasLapsed;
 
@@ -98,10 +98,6 @@ internal sealed partial class RouterShell(
         {
             Refuse(refusal, packet.Source);
         }
-        else if (IsFromVirtualIPv4Address(heard))
-        {
-            member.Network.AcceptLocalSources();
-        }
 
         return true;
     }
@@ -134,6 +130,9 @@ internal sealed partial class RouterShell(
                 break;
             case VrrpAction.Differs differs when IsDue(ref _nextDifference, now):
                 Log.Differs(logger, $"{differs.Advertisement.Source}", Name, differs.Mismatch);
+                break;
+            case VrrpAction.HeardVirtualSource { Source.IsIPv6: false } heard:
+                CheckLocalSources(heard.Source, now);
                 break;
             case VrrpAction.Conflict conflict:
                 Counters.AddConflict();
@@ -220,9 +219,14 @@ internal sealed partial class RouterShell(
         return true;
     }
 
-    // An address owner sends from its primary address, which can be the virtual one (RFC 9568 §5.1.1.1).
-    private bool IsFromVirtualIPv4Address(VrrpAdvertisement heard) => !heard.Source.IsIPv6
-        && router.Config.Addresses.Contains(heard.Source) && Admission.Judge(router.Config, heard) == VrrpRefusal.None;
+    // Only the operator may change the setting, as it also admits forged packets.
+    private void CheckLocalSources(VrrpAddress source, TimeSpan now)
+    {
+        if (!IsDue(ref _nextSourceCheck, now) || member.Network.FindSettingForLocalSources() is not { } setting)
+            return;
+        _nextSourceCheck = TimeSpan.MaxValue; // One warning is enough.
+        Log.LocalSourcesNeeded(logger, Name, $"{source}", setting);
+    }
 
     private void Take(TimeSpan now)
     {

@@ -22,8 +22,9 @@ public sealed class PreemptionTests
     [Theory]
     [InlineData("version 3")]
     [InlineData("virtual MAC")]
-    public async Task An_address_owner_that_sends_from_the_address_gets_it_back(string name)
+    public async Task An_address_owner_that_sends_from_the_address_gets_it_back_once_the_operator_allows_it(string name)
     {
+        const string Setting = $"/proc/sys/net/ipv4/conf/{Lab.Interface}/accept_local";
         await using Lab lab = await Lab.CreateForSlowTestAsync("keepalived");
         Dialect dialect = Dialect.Of(name).Patient;
         string configuration = $"{dialect.ConfigurationFor(priority: 255)}\nmcast_src_ip 10.99.0.100";
@@ -34,6 +35,8 @@ public sealed class PreemptionTests
         await first.EndAsync();
         await ours.WaitForAsync(StateLines.OursOwns);
 
+        await using LabProcess change = lab.Start(1, "sh", "-c", $"cat {Setting}; echo 1 > {Setting}; cat {Setting}");
+        Assert.Equal(("0", "1"), (await change.ReadAsync(), await change.ReadAsync()));
         await using LabProcess second = await lab.StartKeepalivedAsync(2, configuration);
 
         Assert.Contains("10.99.0.100", await ours.WaitForAsync(StateLines.OursListens), StringComparison.Ordinal);

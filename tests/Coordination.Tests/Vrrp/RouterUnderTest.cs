@@ -93,6 +93,7 @@ internal sealed class RouterUnderTest
         VrrpAction.StateChanged changed => $"{changed.To}",
         VrrpAction.Refused refused => $"refuse {refused.Refusal}",
         VrrpAction.Differs differs => $"differs: {differs.Mismatch}",
+        VrrpAction.HeardVirtualSource => "virtual source",
         VrrpAction.Conflict => "conflict",
         _ => throw new ArgumentOutOfRangeException(nameof(action), action, "An action without a text."),
     };

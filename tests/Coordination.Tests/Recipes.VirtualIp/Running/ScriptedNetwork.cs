@@ -18,7 +18,7 @@ internal sealed class ScriptedNetwork(VrrpAddress source) : IVrrpNetwork
 
     public int Rejoined { get; private set; }
 
-    public bool AcceptsLocalSources { get; private set; }
+    public bool AcceptsLocalSources { get; set; }
 
     public bool IsDisposed { get; private set; }
 
@@ -35,7 +35,7 @@ internal sealed class ScriptedNetwork(VrrpAddress source) : IVrrpNetwork
 
     public void Rejoin() => Rejoined++;
 
-    public void AcceptLocalSources() => AcceptsLocalSources = true;
+    public string? FindSettingForLocalSources() => AcceptsLocalSources ? null : "accept_local";
 
     public void Dispose() => IsDisposed = true;
 

@@ -2,8 +2,8 @@ using System.Net;
 using Coordination.Recipes.VirtualIp.Links;
 using Coordination.Recipes.VirtualIp.Running;
 using Coordination.Tests.Client.Scripted;
+using Coordination.Tests.Ensemble;
 using Coordination.Vrrp;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Coordination.Tests.Recipes.VirtualIp.Running;
 
@@ -24,10 +24,14 @@ public sealed class VrrpRunnerTests : IAsyncDisposable
     private readonly ScriptedNetwork _network = new(Own.Source);
     private readonly ScriptedLink _link = new();
     private readonly List<VrrpState> _states = [];
+    private readonly RecordingLogger _log = new();
     private readonly VrrpRunner _runner;
 
     public VrrpRunnerTests() => _runner = new VrrpRunner(
-        [new VrrpMember(Own, _network, _link)], TimeSpan.FromSeconds(3), _clock, NullLogger.Instance);
+        [new VrrpMember(Own, _network, _link)], TimeSpan.FromSeconds(3), _clock, _log);
+
+    private IEnumerable<string> SourceWarnings =>
+        _log.Lines.Where(static line => line.Id == 8053).Select(static line => line.Text);
 
     private VrrpState State => _runner.Routers[0].State;
 
@@ -36,6 +40,7 @@ public sealed class VrrpRunnerTests : IAsyncDisposable
         ValueTask ended = _runner.DisposeAsync();
         _clock.RunPosted();
         await ended;
+        _log.Dispose();
     }
 
     [Fact]
@@ -230,7 +235,7 @@ public sealed class VrrpRunnerTests : IAsyncDisposable
     {
         VrrpRouterConfig gateway = Own with { AcceptMode = false };
         var runner = new VrrpRunner(
-            [new VrrpMember(gateway, _network, _link)], TimeSpan.FromSeconds(3), _clock, NullLogger.Instance);
+            [new VrrpMember(gateway, _network, _link)], TimeSpan.FromSeconds(3), _clock, _log);
 
         runner.Start(Priority, static (_, _) => { });
         Pass(5);
@@ -283,7 +288,7 @@ public sealed class VrrpRunnerTests : IAsyncDisposable
     }
 
     [Fact]
-    public void Local_sources_are_accepted_only_for_a_router_that_sends_from_a_virtual_address()
+    public void Local_sources_are_asked_for_only_for_a_router_that_sends_from_a_virtual_address()
     {
         VrrpRouterConfig owner = Own with { Source = Own.Addresses[0] };
         Start();
@@ -291,10 +296,25 @@ public sealed class VrrpRunnerTests : IAsyncDisposable
         _network.Deliver(Other, priority: 255);
         _network.Deliver(owner, priority: 255, ttl: 254);
         _network.Deliver(owner with { Vrid = 52 }, priority: 255);
-        Assert.False(_network.AcceptsLocalSources);
+        Assert.Empty(SourceWarnings);
 
         _network.Deliver(owner, priority: 255);
-        Assert.True(_network.AcceptsLocalSources);
+        Assert.Contains("sysctl accept_local to 1", Assert.Single(SourceWarnings), StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData(false, 1), InlineData(true, 0)]
+    public void Local_sources_are_asked_for_once_unless_they_are_accepted(bool areAccepted, int warningCount)
+    {
+        _network.AcceptsLocalSources = areAccepted;
+        Start();
+
+        for (int second = 0; second < 30; second++)
+        {
+            _network.Deliver(Own with { Source = Own.Addresses[0] }, priority: 255);
+            Pass(1);
+        }
+
+        Assert.Equal(warningCount, SourceWarnings.Count());
     }
 
     private static VirtualAddress Virtual(string text) => new(IPAddress.Parse(text), 24);

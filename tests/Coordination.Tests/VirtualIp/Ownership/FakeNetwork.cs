@@ -26,6 +26,8 @@ internal sealed class FakeNetwork(string source = "10.0.0.5") : IVrrpNetwork
         return true;
     }
 
+    public string? FindSettingForLocalSources() => null;
+
     public void Rejoin()
     {
     }

@@ -205,13 +205,13 @@ internal sealed partial class WatchArmer(
     private void OnChecked(SharedWatch watch, ErrorCode code, int attempt)
     {
         watch.IsBeingChecked = false;
-        if (code != ErrorCode.Ok && WatchRetries.IsDue(code, attempt))
+        if (WatchRetries.IsDue(code, attempt))
         {
             _ = LaterAsync(attempt, () => AskWhetherReadable(watch, attempt + 1));
             return;
         }
 
-        bool hasKeptFailing = code != ErrorCode.Ok && WatchRetries.IsDue(code, attempt: 0);
+        bool hasKeptFailing = WatchRetries.IsDue(code, attempt: 0);
         if (code == ErrorCode.NoAuth || hasKeptFailing)
             watch.Unchecked?.ForEach(stream => hub.Fail(stream, CoordinationException.For(code, stream.Path)));
         watch.Unchecked = null;

@@ -16,7 +16,8 @@ internal static class WatchRetries
     /// <param name="code">Why it was refused.</param>
     /// <param name="attempt">How often it was refused before.</param>
     public static bool IsDue(ErrorCode code, int attempt) =>
-        IsDueIfBusy(code, attempt) || (attempt < MostAttempts && code.Outcome() != Outcome.DidNotHappen);
+        IsDueIfBusy(code, attempt)
+        || (attempt < MostAttempts && code.Outcome() is Outcome.MayHaveHappened or Outcome.SessionGone);
 
     /// <summary>As <see cref="IsDue"/>, but not after a failure of the server.</summary>
     public static bool IsDueIfBusy(ErrorCode code, int attempt) =>

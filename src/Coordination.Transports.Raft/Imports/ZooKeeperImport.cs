@@ -34,7 +34,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
             ImportedTree tree = ReadSnapshot(data);
             reading = logs;
             long snapshot = _zxid;
-            string[] paths = List(logs, LogPrefix, endings: []);
+            string[] paths = List(logs, LogPrefix, isKnownEnding: static _ => false);
             if (paths.Length == 0 && (logDirectory is null || Path.GetRelativePath(data, logs) != "."))
             {
                 throw new StorageException(StorageFault.Foreign,
@@ -75,7 +75,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
     private ImportedTree ReadSnapshot(string directory)
     {
         List<(string Path, StorageException Fault)> skipped = [];
-        foreach (string path in List(directory, SnapshotPrefix, endings: ["gz", "snappy"]).Reverse())
+        foreach (string path in List(directory, SnapshotPrefix, ZooKeeperSnapshot.IsCompression).Reverse())
         {
             _reached = Math.Max(_reached, ZxidOf(path));
             try
@@ -139,12 +139,12 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
 
     /// <summary>The files with a prefix, in the order of their zxids.</summary>
     /// <remarks>A copy such as <c>log.1.bak</c> would hide the real file, or apply old transactions again.</remarks>
-    private string[] List(string directory, string prefix, string[] endings)
+    private string[] List(string directory, string prefix, Func<string, bool> isKnownEnding)
     {
         ILookup<bool, string> byKnownName = Directory.EnumerateFiles(directory, prefix + "*")
             .Where(path => ZxidOf(path) >= 0)
             .OrderBy(ZxidOf)
-            .ToLookup(path => Path.GetFileName(path).Split('.', 3) is not [_, _, var more] || endings.Contains(more));
+            .ToLookup(path => Path.GetFileName(path).Split('.', 3) is not [_, _, var more] || isKnownEnding(more));
         foreach (string path in byKnownName[false])
             Log.UnknownName(logger, path);
         return [.. byKnownName[true]];

@@ -25,7 +25,7 @@ internal static class ZooKeeperSnapshot
     {
         using FileStream file = File.OpenRead(path);
         byte[] tail = ReadTail(file);
-        Stream source = Decompress(file, path);
+        Stream source = DecompressorOf(Path.GetExtension(path).TrimStart('.'))?.Invoke(file) ?? file;
         if (source == file && !tail.AsSpan().EndsWith(EndBytes))
             throw new StorageException(StorageFault.Damaged, $"{path} is damaged: it ends at offset {file.Length}.");
 
@@ -47,11 +47,14 @@ internal static class ZooKeeperSnapshot
         return tree.TryEndSnapshot() ? tree : throw input.Damaged("lacks /zookeeper/quota, and ends");
     }
 
-    private static Stream Decompress(FileStream file, string path) => Path.GetExtension(path) switch
+    /// <summary>Whether the ending of a file's name, without its dot, names a known compression.</summary>
+    public static bool IsCompression(string ending) => DecompressorOf(ending) is not null;
+
+    private static Func<Stream, Stream>? DecompressorOf(string ending) => ending switch
     {
-        ".gz" => new GZipStream(file, CompressionMode.Decompress),
-        ".snappy" => new SnappyInput(file),
-        _ => file,
+        "gz" => static file => new GZipStream(file, CompressionMode.Decompress),
+        "snappy" => static file => new SnappyInput(file),
+        _ => null,
     };
 
     private static byte[] ReadTail(FileStream file)

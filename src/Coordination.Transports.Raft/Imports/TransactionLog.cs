@@ -11,8 +11,8 @@ internal sealed class TransactionLog : IDisposable
 {
     private const int Magic = 0x5a4b4c47; // "ZKLG"
     private const int Version = 2;
-    private const int HeaderBytes = 16;
-    private const int HeadBytes = sizeof(long) + sizeof(int);
+    private const int FileHeaderBytes = 16;
+    private const int ChecksumAndLengthBytes = sizeof(long) + sizeof(int);
     private const int MostBytes = 256 << 20;
     private const byte End = (byte)'B';
 
@@ -21,7 +21,7 @@ internal sealed class TransactionLog : IDisposable
     private TransactionLog(JuteInput input) => _input = input;
 
     /// <summary>The offset of the transaction that was read last, or of the incomplete one at the end.</summary>
-    public long Offset { get; private set; } = HeaderBytes;
+    public long Offset { get; private set; } = FileHeaderBytes;
 
     /// <summary>Whether the log ends in an incomplete transaction.</summary>
     public bool IsTorn { get; private set; }
@@ -36,7 +36,7 @@ internal sealed class TransactionLog : IDisposable
     public static TransactionLog? Open(string path)
     {
         var input = new JuteInput(File.OpenRead(path), path);
-        if (!input.TryTake(HeaderBytes, out ReadOnlySpan<byte> header))
+        if (!input.TryTake(FileHeaderBytes, out ReadOnlySpan<byte> header))
         {
             input.Dispose();
             return null;
@@ -55,11 +55,11 @@ internal sealed class TransactionLog : IDisposable
     {
         transaction = default;
         Offset = _input.Position;
-        IsCutOff = !_input.TryTake(HeadBytes, out ReadOnlySpan<byte> head);
+        IsCutOff = !_input.TryTake(ChecksumAndLengthBytes, out ReadOnlySpan<byte> prefix);
         if (IsCutOff)
             return false;
-        long checksum = BinaryPrimitives.ReadInt64BigEndian(head);
-        int length = BinaryPrimitives.ReadInt32BigEndian(head[sizeof(long)..]);
+        long checksum = BinaryPrimitives.ReadInt64BigEndian(prefix);
+        int length = BinaryPrimitives.ReadInt32BigEndian(prefix[sizeof(long)..]);
         if (length == 0)
             return false;
         if (length is < 0 or > MostBytes)
@@ -85,7 +85,7 @@ internal sealed class TransactionLog : IDisposable
         file.Position = Offset;
         file.ReadExactly(bytes);
         ReadOnlySpan<byte> rest = bytes.AsSpan(0, bytes.AsSpan().LastIndexOf(End) + 1);
-        for (int at = 1; at < rest.Length - HeadBytes; at++)
+        for (int at = 1; at < rest.Length - ChecksumAndLengthBytes; at++)
         {
             if (BeginsWithTransaction(rest[at..]))
                 return Offset + at;
@@ -104,7 +104,7 @@ internal sealed class TransactionLog : IDisposable
     {
         long checksum = BinaryPrimitives.ReadInt64BigEndian(bytes);
         int length = BinaryPrimitives.ReadInt32BigEndian(bytes[sizeof(long)..]);
-        ReadOnlySpan<byte> rest = bytes[HeadBytes..];
+        ReadOnlySpan<byte> rest = bytes[ChecksumAndLengthBytes..];
         return checksum is > 0 and <= uint.MaxValue && length > 0 && length < rest.Length && rest[length] == End
             && Adler32.Of(rest[..length]) == checksum;
     }

@@ -14,6 +14,7 @@ internal sealed class TransactionLog : IDisposable
     private const int FileHeaderBytes = 16;
     private const int ChecksumAndLengthBytes = sizeof(long) + sizeof(int);
     private const int MostBytes = 256 << 20;
+    private const int PieceBytes = 64 << 10;
     private const byte End = (byte)'B';
 
     private readonly JuteInput _input;
@@ -81,13 +82,12 @@ internal sealed class TransactionLog : IDisposable
     public long? FindBehindEnd()
     {
         using FileStream file = File.OpenRead(_input.Path);
-        byte[] bytes = new byte[Math.Min(file.Length - Offset, MostBytes)];
+        byte[] rest = new byte[FindLastEnd(file) - Offset];
         file.Position = Offset;
-        file.ReadExactly(bytes);
-        ReadOnlySpan<byte> rest = bytes.AsSpan(0, bytes.AsSpan().LastIndexOf(End) + 1);
+        file.ReadExactly(rest);
         for (int at = 1; at < rest.Length - ChecksumAndLengthBytes; at++)
         {
-            if (BeginsWithTransaction(rest[at..]))
+            if (BeginsWithTransaction(rest.AsSpan(at)))
                 return Offset + at;
         }
 
@@ -99,6 +99,22 @@ internal sealed class TransactionLog : IDisposable
         new(StorageFault.Damaged, $"{_input.Path} is damaged: the transaction at offset {Offset} {what}.");
 
     public void Dispose() => _input.Dispose();
+
+    /// <summary>The offset after the last end mark behind <see cref="Offset"/>, or else that offset.</summary>
+    /// <remarks>Usually only padding follows, up to 64 MiB of it. So it is read in pieces.</remarks>
+    private long FindLastEnd(FileStream file)
+    {
+        byte[] piece = new byte[PieceBytes];
+        long end = Offset;
+        file.Position = Offset;
+        for (int read; file.Position - Offset < MostBytes && (read = file.Read(piece)) > 0;)
+        {
+            if (piece.AsSpan(0, read).LastIndexOf(End) is >= 0 and var at)
+                end = file.Position - read + at + 1;
+        }
+
+        return end;
+    }
 
     private static bool BeginsWithTransaction(ReadOnlySpan<byte> bytes)
     {

@@ -106,6 +106,22 @@ public sealed class MissingTransactionsTests : IDisposable
         }
     }
 
+    [Fact]
+    public void The_search_behind_the_end_does_not_allocate_the_padding()
+    {
+        _files.Create(0x65, "/a");
+        File.AppendAllBytes(_files.LogPath, new byte[4 << 20]);
+        using TransactionLog? log = TransactionLog.Open(_files.LogPath);
+        Assert.NotNull(log);
+        while (log.TryRead(out _))
+            Assert.False(log.IsTorn);
+
+        long before = GC.GetAllocatedBytesForCurrentThread();
+        Assert.Null(log.FindBehindEnd());
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1 << 20);
+    }
+
     [Theory, InlineData("log.1.bak"), InlineData("log.2.orig"), InlineData("log.2.gz"), InlineData("snapshot.66.tmp")]
     public void A_file_with_an_unknown_ending_is_left_out_and_named(string name)
     {

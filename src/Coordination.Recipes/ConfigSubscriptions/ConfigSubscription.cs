@@ -197,7 +197,8 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
 
     private async Task RunAsync()
     {
-        Task[] streams = [.. _paths.Select(FollowAsync)];
+        var watches = new ConfigWatches(_client, _options.IsSubtree, _dirty.Writer, _stop.Token);
+        Task[] streams = [.. _paths.Select(watches.FollowAsync)];
         try
         {
             while (await _dirty.Reader.WaitToReadAsync(_stop.Token).ConfigureAwait(false))
@@ -248,50 +249,6 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
 
         _isToReadAgain = false;
         _dirty.Writer.TryWrite(true);
-    }
-
-    // Says after every event, and after every new beginning, that there may be something new to read.
-    private async Task FollowAsync(ZPath path)
-    {
-        try
-        {
-            await FollowToTheEndAsync(path).ConfigureAwait(false);
-        }
-        catch (Exception end) when (end is OperationCanceledException or ObjectDisposedException)
-        {
-            // Disposed, the subscription or the client.
-            _dirty.Writer.TryComplete();
-        }
-        catch (Exception failure)
-        {
-            _dirty.Writer.TryComplete(failure);
-        }
-    }
-
-    private async Task FollowToTheEndAsync(ZPath path)
-    {
-        var options = new WatchOptions { Recursive = _options.IsSubtree };
-        var retry = new RetryPause(_client);
-        while (true)
-        {
-            try
-            {
-                await foreach (WatchEvent _ in _client.WatchAsync(path, options, _stop.Token).ConfigureAwait(false))
-                {
-                    retry.Reset();
-                    _dirty.Writer.TryWrite(true);
-                }
-
-                return;
-            }
-            catch (CoordinationException)
-            {
-                // It may not be watched, and so not be read, which the reading reports. Rights can be given later. Or
-                // the server has failed, and the next attempt may succeed.
-                _dirty.Writer.TryWrite(true);
-                await _client.TimeProvider.DelayAsync(retry.Next(), _stop.Token).ConfigureAwait(false);
-            }
-        }
     }
 
     private async ValueTask ReadAsync()

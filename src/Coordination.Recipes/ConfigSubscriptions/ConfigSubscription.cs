@@ -166,9 +166,7 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
         Exception reason = _state.Failure ?? new TimeoutException(
             $"The configuration at '{_paths[0]}' was not read within {_options.LoadTimeout.TotalSeconds} s; "
             + $"the client is {_client.State}. Raise {nameof(ConfigOptions.LoadTimeout)} if it needs longer.");
-        ConfigVersion<T> version = _file?.Load(
-            _parser, reason, fault => Log.FileUnusable(_logger, _options.LastGoodFile, LoggedReason.Of(fault)))
-            ?? throw reason;
+        ConfigVersion<T> version = _file is null ? throw reason : LoadFrom(_file, reason);
         lock (_sync)
         {
             // If the ensemble has shown a version meanwhile, that is newer than any file.
@@ -177,6 +175,31 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
         }
 
         Log.StartedFromFile(_logger, LevelOfFaults, _paths[0], _options.LastGoodFile, LoggedReason.Of(reason));
+    }
+
+    /// <summary>Returns the version for a start. An unusable file counts as no file, and the start fails.</summary>
+    /// <param name="file">The last-good file.</param>
+    /// <param name="reason">Why the ensemble gave no version. It is thrown if the file has none either.</param>
+    private ConfigVersion<T> LoadFrom(LastGoodFile file, Exception reason)
+    {
+        Exception? failure = null;
+        try
+        {
+            if (file.Read() is { } kept)
+                return new ConfigVersion<T>(_parser.ParseNext(kept, inForce: kept), kept, IsFromFile: true);
+        }
+        catch (Exception unusable)
+        {
+            // The parser belongs to the application, and may throw anything.
+            failure = unusable;
+            Log.FileUnusable(_logger, _options.LastGoodFile, LoggedReason.Of(unusable));
+        }
+
+        // Other reasons are faults in the ensemble. Their types and messages say what to mend.
+        throw reason is not TimeoutException ? reason : new TimeoutException(
+            $"{reason.Message} The last-good file '{_options.LastGoodFile}' cannot be used. "
+                + (failure?.Message ?? "It is missing, broken, or without these documents."),
+            failure);
     }
 
     // Returns after the first reading, or when the time is over.

@@ -55,31 +55,6 @@ internal sealed class LastGoodFile(string file, IReadOnlyList<ZPath> paths, bool
         return documents.Length > 0 || kept.Count == 0 ? documents : null;
     }
 
-    /// <summary>Returns the version for a start. An unusable file counts as no file, and the start fails.</summary>
-    /// <param name="parser">The application's parser.</param>
-    /// <param name="reason">Why the ensemble gave no version. It is thrown if the file has none either.</param>
-    /// <param name="report">Gets the fault of a file that cannot be read or parsed.</param>
-    public ConfigVersion<T> Load<T>(IConfigParser<T> parser, Exception reason, Action<Exception> report)
-    {
-        Exception? failure = null;
-        try
-        {
-            if (Read() is { } kept)
-                return new ConfigVersion<T>(parser.ParseNext(kept, inForce: kept), kept, IsFromFile: true);
-        }
-        catch (Exception unusable)
-        {
-            // The parser belongs to the application, and may throw anything.
-            report(failure = unusable);
-        }
-
-        // Other reasons are faults in the ensemble. Their types and messages say what to mend.
-        throw reason is not TimeoutException ? reason : new TimeoutException(
-            $"{reason.Message} The last-good file '{file}' cannot be used. "
-                + (failure?.Message ?? "It is missing, broken, or without these documents."),
-            failure);
-    }
-
     /// <summary>Reads the documents; null if there is no file, or it cannot be read.</summary>
     public IReadOnlyList<ConfigDocument>? TryRead()
     {

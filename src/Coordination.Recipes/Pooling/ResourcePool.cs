@@ -34,7 +34,7 @@ public sealed class ResourcePool : IAsyncDisposable
     private readonly PoolDesk _desk;
     private readonly AllocatorCandidate _candidate;
     private readonly PoolClaims _claims;
-    private readonly SliceResizing _resizing;
+    private readonly ClaimRoute _route;
 
     internal ResourcePool(ICoordinationClient client, ZPath path, PoolOptions options)
     {
@@ -44,9 +44,8 @@ public sealed class ResourcePool : IAsyncDisposable
         _own = new OwnSlices(client, _paths, _logger);
         _desk = new PoolDesk(client, _paths, _own.Abandon, _logger);
         _candidate = new AllocatorCandidate(client, _paths, _desk, _own, options.LoggerFactory);
-        var route = new ClaimRoute(client.TimeProvider, options.UsesAllocator);
-        _claims = new PoolClaims(client, _paths, _own, _desk, _candidate, route);
-        _resizing = new SliceResizing(client, _own, _desk, _candidate, route);
+        _route = new ClaimRoute(client.TimeProvider, options.UsesAllocator);
+        _claims = new PoolClaims(client, _paths, _own, _desk, _candidate, _route);
     }
 
     /// <summary>The znode of the pool.</summary>
@@ -234,7 +233,7 @@ public sealed class ResourcePool : IAsyncDisposable
 
     internal ValueTask<ClaimRefusal> ResizeAsync(
         OwnSlice slice, PoolResources resources, CancellationToken cancellationToken) =>
-        _resizing.ResizeAsync(slice, resources, cancellationToken);
+        new SliceResizing(_client, _own, _desk, _candidate, _route, slice).RunAsync(resources, cancellationToken);
 
     internal ValueTask ReleaseAsync(OwnSlice slice) => _own.ReleaseAsync(slice);
 

@@ -37,9 +37,6 @@ internal sealed class OwnSlice(ICoordinationClient client, ZPath path, string? k
     /// <summary>Lets one change of the slice's size through at a time.</summary>
     public AsyncLock Changes { get; } = new(client.TimeProvider);
 
-    /// <summary>Whether the change that is under way may have taken effect. <see cref="Changes"/> guards it.</summary>
-    public bool MayBeResized { get; set; }
-
     /// <summary>The newest state of the slice that is known; null before it was granted.</summary>
     public SliceEntry? Entry => Volatile.Read(ref _entry);
 

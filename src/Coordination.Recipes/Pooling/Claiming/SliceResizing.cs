@@ -7,44 +7,44 @@ using Coordination.Work;
 namespace Coordination.Recipes.Pooling.Claiming;
 
 /// <summary>
-/// Gives slices of this process another size. To shrink, a slice is simply written. To grow, it needs room, as a claim
-/// does.
+/// One call that gives a slice of this process another size. To shrink, a slice is simply written. To grow, it needs
+/// room, as a claim does.
 /// </summary>
 internal sealed class SliceResizing(
-    ICoordinationClient client, OwnSlices own, PoolDesk desk, AllocatorCandidate candidate, ClaimRoute route)
+    ICoordinationClient client, OwnSlices own, PoolDesk desk, AllocatorCandidate candidate, ClaimRoute route,
+    OwnSlice slice)
 {
     private static readonly ReadOptions Newest = new() { Consistency = ReadConsistency.Linearizable };
 
     private readonly IWorkScheduler _scheduler = WorkScheduler.For(client.TimeProvider);
+    private bool _mayBeResized;
 
-    /// <summary>Gives a slice another size. If that is refused, the slice stays as it is.</summary>
+    /// <summary>Gives the slice another size. If that is refused, the slice stays as it is.</summary>
     /// <exception cref="InvalidOperationException">The slice is not held any more.</exception>
-    public async ValueTask<ClaimRefusal> ResizeAsync(
-        OwnSlice slice, PoolResources amounts, CancellationToken cancellationToken)
+    public async ValueTask<ClaimRefusal> RunAsync(PoolResources amounts, CancellationToken cancellationToken)
     {
         await slice.Changes.EnterAsync(cancellationToken).ConfigureAwait(false);
         try
         {
-            slice.MayBeResized = false;
             Zxid? before = slice.Entry?.ChangedAt;
             for (int attempt = 1; attempt <= PoolClaims.MostAttempts; attempt++)
             {
                 if (slice is not { IsHeld: true, Entry: { } entry })
-                    throw NotHeld(slice);
+                    throw NotHeld();
                 ClaimRefusal refusal = entry.Held.Covers(amounts)
-                    ? await ShrinkAsync(slice, entry, amounts, cancellationToken).ConfigureAwait(false)
-                    : await GrowAsync(slice, entry, amounts, attempt, cancellationToken).ConfigureAwait(false);
+                    ? await ShrinkAsync(entry, amounts, cancellationToken).ConfigureAwait(false)
+                    : await GrowAsync(entry, amounts, attempt, cancellationToken).ConfigureAwait(false);
                 if (refusal != ClaimRefusal.Conflict)
                     return refusal;
             }
 
             // The answer to the last write may have been lost. The slice was read again then.
             if (slice.Entry is { Record.Ask: not null })
-                await WithdrawSurelyAsync(slice, cancellationToken).ConfigureAwait(false);
+                await WithdrawSurelyAsync(cancellationToken).ConfigureAwait(false);
             return slice is { IsHeld: true, Entry: { } now } && now.ChangedAt != before && now.Held == amounts
                 ? ClaimRefusal.None : ClaimRefusal.Conflict;
         }
-        catch (RequestRejectedException late) when (slice.MayBeResized)
+        catch (RequestRejectedException late) when (_mayBeResized)
         {
             throw LateRefusal.Of(late);
         }
@@ -54,28 +54,28 @@ internal sealed class SliceResizing(
         }
     }
 
-    private static InvalidOperationException NotHeld(OwnSlice slice) =>
+    private InvalidOperationException NotHeld() =>
         new($"The slice '{PoolPaths.IdOf(slice.Path)}' is not held any more.");
 
     // It is written even if it has this size already: an earlier change that was given up may still be on its way.
     private async ValueTask<ClaimRefusal> ShrinkAsync(
-        OwnSlice slice, SliceEntry entry, PoolResources amounts, CancellationToken cancellationToken)
+        SliceEntry entry, PoolResources amounts, CancellationToken cancellationToken)
     {
         SliceRecord record = entry.Record.Copy();
         record.Take(amounts);
         record.Ask = null;
-        return await TryWriteAsync(slice, entry, record, cancellationToken).ConfigureAwait(false)
+        return await TryWriteAsync(entry, record, cancellationToken).ConfigureAwait(false)
             ? ClaimRefusal.None : ClaimRefusal.Conflict;
     }
 
     private async ValueTask<ClaimRefusal> GrowAsync(
-        OwnSlice slice, SliceEntry entry, PoolResources amounts, int attempt, CancellationToken cancellationToken)
+        SliceEntry entry, PoolResources amounts, int attempt, CancellationToken cancellationToken)
     {
         SliceRecord record = entry.Record.Copy();
         record.Ask = SliceQuestion.Of(amounts);
         record.Refused = null;
         if (!route.IsDirect && (!desk.IsAllocator || attempt > 1))
-            return await ApplyAsync(slice, entry, record, cancellationToken).ConfigureAwait(false);
+            return await ApplyAsync(entry, record, cancellationToken).ConfigureAwait(false);
         var claim = new DirectClaim(slice.Path, record, isNew: false, route.Insists, _scheduler)
         {
             ChangedAt = entry.ChangedAt,
@@ -90,7 +90,7 @@ internal sealed class SliceResizing(
 
     /// <summary>Asks the allocator, which answers by writing the znode of the slice.</summary>
     private async ValueTask<ClaimRefusal> ApplyAsync(
-        OwnSlice slice, SliceEntry entry, SliceRecord record, CancellationToken cancellationToken)
+        SliceEntry entry, SliceRecord record, CancellationToken cancellationToken)
     {
         candidate.Stand();
         using CancellationTokenSource patience = client.TimeProvider.CancelledAfter(PoolClaims.Patience);
@@ -98,7 +98,7 @@ internal sealed class SliceResizing(
         try
         {
             Completion<SliceEntry?> answer = slice.Ask(entry.ChangedAt, end.Token);
-            if (!await TryWriteAsync(slice, entry, record, end.Token).ConfigureAwait(false))
+            if (!await TryWriteAsync(entry, record, end.Token).ConfigureAwait(false))
                 return ClaimRefusal.Conflict;
             if (await answer.Task.ConfigureAwait(false) is not { } answered)
                 return ClaimRefusal.Conflict;
@@ -108,34 +108,34 @@ internal sealed class SliceResizing(
         }
         catch (OperationCanceledException)
         {
-            await WithdrawSurelyAsync(slice, cancellationToken).ConfigureAwait(false);
+            await WithdrawSurelyAsync(cancellationToken).ConfigureAwait(false);
             route.OnSilence();
             return ClaimRefusal.Conflict;
         }
     }
 
-    private async ValueTask WithdrawSurelyAsync(OwnSlice slice, CancellationToken cancellationToken)
+    private async ValueTask WithdrawSurelyAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await WithdrawAsync(slice, cancellationToken).ConfigureAwait(false);
+            await WithdrawAsync(cancellationToken).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {
-            own.Run(WithdrawLaterAsync(slice));
+            own.Run(WithdrawLaterAsync());
             throw;
         }
     }
 
     // The caller has gone. The next change of the slice waits for this.
-    private async Task WithdrawLaterAsync(OwnSlice slice)
+    private async Task WithdrawLaterAsync()
     {
         try
         {
             await slice.Changes.EnterAsync(own.Stopped).ConfigureAwait(false);
             try
             {
-                await WithdrawAsync(slice, own.Stopped).ConfigureAwait(false);
+                await WithdrawAsync(own.Stopped).ConfigureAwait(false);
             }
             finally
             {
@@ -150,14 +150,14 @@ internal sealed class SliceResizing(
     }
 
     // Or an allocator might answer later, and the slice would grow without its holder's knowledge.
-    private async ValueTask WithdrawAsync(OwnSlice slice, CancellationToken cancellationToken)
+    private async ValueTask WithdrawAsync(CancellationToken cancellationToken)
     {
-        await ReadAsync(slice, cancellationToken).ConfigureAwait(false);
+        await ReadAsync(cancellationToken).ConfigureAwait(false);
         while (slice is { IsHeld: true, Entry: { Record.Ask: not null } asked })
         {
             SliceRecord record = asked.Record.Copy();
             record.Ask = null;
-            await TryWriteAsync(slice, asked, record, cancellationToken).ConfigureAwait(false);
+            await TryWriteAsync(asked, record, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -166,14 +166,14 @@ internal sealed class SliceResizing(
     /// it is read again.
     /// </summary>
     private async ValueTask<bool> TryWriteAsync(
-        OwnSlice slice, SliceEntry entry, SliceRecord record, CancellationToken cancellationToken)
+        SliceEntry entry, SliceRecord record, CancellationToken cancellationToken)
     {
         try
         {
             Stat stat = await client.SetAsync(
                 slice.Path, PoolCodec.Write(record), entry.Version, options: null, cancellationToken)
                 .ConfigureAwait(false);
-            slice.MayBeResized = true; // An allocator may answer a question at any time.
+            _mayBeResized = true; // An allocator may answer a question at any time.
             SliceEntry after = entry.With(record);
             after.Wrote(stat.Mzxid, stat.Version);
             slice.Take(after);
@@ -181,7 +181,7 @@ internal sealed class SliceResizing(
         }
         catch (OperationCanceledException)
         {
-            slice.MayBeResized = true; // Cancelling stops the waiting, not the write.
+            _mayBeResized = true; // Cancelling stops the waiting, not the write.
             throw;
         }
         catch (RequestRejectedException busy) when (PassingRefusal.Is(busy))
@@ -193,14 +193,14 @@ internal sealed class SliceResizing(
             or RequestRejectedException { Code: ErrorCode.BadVersion or ErrorCode.NoNode }
             || (doubt is SessionExpiredException && slice.Keeper is not null))
         {
-            slice.MayBeResized |= doubt is OutcomeUnknownException or SessionExpiredException { MayHaveHappened: true };
+            _mayBeResized |= doubt is OutcomeUnknownException or SessionExpiredException { MayHaveHappened: true };
             await PassingRefusal.PassFailureAsync(client, doubt, cancellationToken).ConfigureAwait(false);
-            await ReadAsync(slice, cancellationToken).ConfigureAwait(false);
+            await ReadAsync(cancellationToken).ConfigureAwait(false);
             return false;
         }
     }
 
-    private async ValueTask ReadAsync(OwnSlice slice, CancellationToken cancellationToken)
+    private async ValueTask ReadAsync(CancellationToken cancellationToken)
     {
         ZNode? found = await RepeatedCall.UntilAnsweredAsync(
             client, token => client.TryGetAsync(slice.Path, Newest, token), PassingRefusal.Is, cancellationToken)

@@ -144,7 +144,7 @@ internal sealed partial class MemberChanges(
             || (change.Basis != PeerMessage.Change.AnyVersion && change.Basis != core.Members.Version))
             return;
         bool isNew = !core.Members.TryFind(wanted.Id, out _);
-        if (wanted.Incarnation == default || (isNew && (_calmTicks < patience || IsStirred(core))))
+        if (wanted.Incarnation == default || (isNew && (_calmTicks < patience || HasLostMemberOrLead(core))))
             return;
 
         // Without a majority of the new members nothing more could be committed, not even the reversal of the change.
@@ -202,13 +202,13 @@ internal sealed partial class MemberChanges(
     private void CountCalm(RaftCore core)
     {
         _calmTicks = Math.Min(_calmTicks + 1, patience); // A leader may lead for more ticks than the number can hold.
-        if (IsStirred(core))
+        if (HasLostMemberOrLead(core))
             _calmTicks = 0;
         (_members, _term) = (core.Members, core.Term);
     }
 
     /// <summary>Whether a member has left since the last tick, or this replica has not led all the time.</summary>
-    private bool IsStirred(RaftCore core)
+    private bool HasLostMemberOrLead(RaftCore core)
     {
         bool hasLost = false;
         foreach (Member member in _members.Members)

@@ -1,9 +1,10 @@
 using System.Diagnostics;
+using Coordination.Benchmarks.Everyday;
 using Coordination.Recipes.Naming;
 
 namespace Coordination.Benchmarks;
 
-/// <summary>Runs every subject once, by stopwatch. It takes about a minute, and is accurate to a tenth.</summary>
+/// <summary>Runs every subject once, by stopwatch. It takes about two minutes, and is accurate to a tenth.</summary>
 internal static class QuickRun
 {
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(1.5);
@@ -16,7 +17,7 @@ internal static class QuickRun
         [
             ("hot", HotAsync), ("uniform", UniformAsync), ("create", CreateAsync),
             ("streams", StreamsAsync), ("sessions", SessionsAsync), ("lock", LockAsync), ("picks", PicksAsync),
-            ("instances", InstancesAsync),
+            ("instances", InstancesAsync), ("everyday", EverydayAsync), ("recipes", RecipesAsync),
         ];
         foreach ((string name, Func<Task> run) in all)
         {
@@ -121,6 +122,47 @@ internal static class QuickRun
         await changed.SetupAsync();
         await MeasureAsync("one changed instance of 100,000, seen", 0, 1, changed.ChangeAndSeeAsync);
         await changed.CleanupAsync();
+    }
+
+    private static async Task EverydayAsync()
+    {
+        const int Rounds = EverydayCalls.Rounds;
+        foreach (Surroundings around in Enum.GetValues<Surroundings>())
+        {
+            var calls = new EverydayCalls { Surroundings = around };
+            await calls.SetupAsync();
+            await MeasureAsync($"{around}: set", 0, Rounds, calls.SetAsync);
+            await MeasureAsync($"{around}: check and set", 0, Rounds, calls.CheckAndSetAsync);
+            await MeasureAsync($"{around}: create and delete", 0, Rounds, calls.CreateAndDeleteAsync);
+            if (around == Surroundings.Plain)
+            {
+                await MeasureAsync("list 1,000 children", 0, Rounds, calls.ListAsync);
+                await MeasureAsync("create, list and delete", 0, Rounds, calls.CreateListAndDeleteAsync);
+            }
+
+            await calls.CleanupAsync();
+        }
+    }
+
+    private static async Task RecipesAsync()
+    {
+        var busy = new BusyRecipes();
+        await busy.SetupAsync();
+
+        // Recipes have so much code that the runtime needs seconds to optimize it.
+        for (long begin = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(begin) < 8 * WarmUp;)
+        {
+            await busy.CountAsync();
+            await busy.FillAndDrainAsync();
+            await busy.HandOverAsync();
+        }
+
+        await MeasureAsync("additions of 8 callers to one counter", 0, BusyRecipes.Calls, busy.CountAsync);
+        await MeasureAsync("items through a queue with up to 1,000", 0, BusyRecipes.Calls, busy.FillAndDrainAsync);
+        await MeasureAsync("hand-overs of a lock among 8 callers", 0, BusyRecipes.Calls, busy.HandOverAsync);
+        await MeasureAsync(
+            "imported znodes that a cache shows", 0, BusyRecipes.ImportedZnodes, busy.ImportBesideCacheAsync);
+        await busy.CleanupAsync();
     }
 
     private static async Task MeasureAsync(string name, double bar, int operationsPerCall, Func<Task> call)

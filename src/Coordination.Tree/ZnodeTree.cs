@@ -265,6 +265,9 @@ public sealed class ZnodeTree
         return _state.Quotas.WouldRefuse(path.Value, bytes - known, isNew ? 1 : 0);
     }
 
+    /// <inheritdoc cref="Creation.PredictPath" />
+    internal ZPath PredictPath(in CreateRequest request) => Creation.PredictPath(_state, request);
+
     private string DescribeDisorder(in Command command) => command.Zxid <= LastZxid
         ? $"The zxid {command.Zxid} is not above {LastZxid}, the last one applied."
         : $"The time {command.TimeMs} ms is before {LastTimeMs} ms, that of the last command.";

@@ -1,6 +1,7 @@
 using Coordination.Ensemble.Internal;
 using Coordination.Ensemble.Requests;
 using Coordination.Ensemble.Sessions;
+using Coordination.Ensemble.Watches;
 using Coordination.Internal;
 using Coordination.Requests;
 using Coordination.Transports;
@@ -16,7 +17,14 @@ namespace Coordination.Ensemble.Connections;
 internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITransportConnection, IThreadPoolWorkItem,
     IIndexed, IDirectGets
 {
+    /// <summary>
+    /// One in this many writes of a watching client is never answered at once. Programs rely on it that a loop of such
+    /// writes gives up its thread.
+    /// </summary>
+    public const int WritesPerYield = 64;
+
     private readonly Delivery _delivery;
+    private uint _watchingWrites; // May overflow.
 
     public EnsembleConnection(ServingState state, IConnectionSink sink, ConnectionOrigin origin)
     {
@@ -111,11 +119,9 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         EnsembleConnection? woken;
         lock (State.Gate)
         {
-            if (!AnswersAtOnce())
+            if (!AnswersAtOnce() || (RequestKind.NeedsLog<T>() && !State.OrdersAtOnce))
                 return false;
-
-            // A write may fire a watch of its own session, whose event must come before its answer.
-            if (RequestKind.NeedsLog<T>() && (!State.OrdersAtOnce || WatchedPathCount > 0))
+            if (RequestKind.IsWrite<T>() && WatchedPathCount > 0 && ++_watchingWrites % WritesPerYield == 0)
                 return false;
 
             isAnswered = TryExecuteInside(header, request, out answer);
@@ -135,6 +141,8 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         where R : Response
     {
         answer = default;
+        if (RequestKind.NeedsLog<T>() && WatchedPathCount > 0 && new OwnEvents(this).MayFire(request))
+            return false;
 
         // A refusal with a reason takes the other path, as a typed answer has no room for the reason. What the tree
         // would refuse must not reach it here, or it would be ordered twice.

@@ -31,7 +31,7 @@ internal readonly struct ShortWays(EnsembleConnection connection)
         lock (State.Gate)
         {
             using CommandClock.Held held = log.Clock.Hold();
-            if (State.OrdersAtOnce && connection.WatchedPathCount == 0 && connection.AnswersAtOnce())
+            if (State.OrdersAtOnce && connection.AnswersAtOnce())
             {
                 while (taken < IPlainWrites.MostAtOnce && writes.TryExecute())
                     taken++;

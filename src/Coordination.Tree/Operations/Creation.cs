@@ -29,13 +29,13 @@ internal static class Creation
 
         string path = request.Path.Value;
         int nameStart = path.LastIndexOf('/') + 1;
-        if (tree.Store.FindParent(path.AsSpan(0, Math.Max(1, nameStart - 1)), out int parentSlot) is not { } parent)
+        if (FindParent(tree, path, nameStart, out int parentSlot) is not { } parent)
             return ErrorCode.NoNode;
         if (!tree.Acls.Allows(parent.AclId, Permissions.Create, context.Caller))
             return ErrorCode.NoAuth;
 
         if (request.Mode.IsSequential())
-            path = Versions.Sequential(path, unchecked(parent.Creates + tree.Settings.SequenceOffset));
+            path = Numbered(tree, path, parent);
         ReadOnlySpan<char> name = path.AsSpan(nameStart);
         ulong pathHash = PathHash.Child(parent.PathHash, name);
         // An empty name stands for the root, which always exists.
@@ -62,6 +62,15 @@ internal static class Creation
         return ErrorCode.Ok;
     }
 
+    /// <summary>Returns the path of the znode, if this request is the next command and succeeds.</summary>
+    public static ZPath PredictPath(TreeState tree, in CreateRequest request)
+    {
+        string path = request.Path.Value;
+        return request.Mode.IsSequential() && FindParent(tree, path, path.LastIndexOf('/') + 1, out _) is { } parent
+            ? ZPath.Trusted(Numbered(tree, path, parent))
+            : request.Path;
+    }
+
     /// <summary>Whether the mode, the path and the time to live match.</summary>
     public static bool HasValidArguments(in CreateRequest request)
     {
@@ -73,6 +82,12 @@ internal static class Creation
             ? request.TimeToLiveMs is > 0 and <= LongestTimeToLiveMs
             : request.TimeToLiveMs == 0;
     }
+
+    private static Znode? FindParent(TreeState tree, string path, int nameStart, out int slot) =>
+        tree.Store.FindParent(path.AsSpan(0, Math.Max(1, nameStart - 1)), out slot);
+
+    private static string Numbered(TreeState tree, string path, Znode parent) =>
+        Versions.Sequential(path, unchecked(parent.Creates + tree.Settings.SequenceOffset));
 
     private static Znode WithMode(Znode znode, in CreateRequest request, SessionId session) => request.Mode switch
     {

@@ -46,10 +46,7 @@ public sealed class WatchTable<TWatcher>
         _paths.Values.Select(path => (path.Path, path.Watches.ToArray().Select(watch => watch.Watcher)));
 
     /// <summary>Returns the kinds of watches that a watcher has on a path.</summary>
-    public WatchKinds Armed(TWatcher watcher, ZPath path) =>
-        _paths.TryGetValue(path.Value, out WatchedPath<TWatcher>? watched) && watcher.Find(watched) is { } watch
-            ? watch.Kinds
-            : WatchKinds.None;
+    public WatchKinds Armed(TWatcher watcher, ZPath path) => ArmedAt(watcher, path.Value);
 
     /// <summary>Adds watches. Existing ones stay.</summary>
     public void Arm(TWatcher watcher, ZPath path, WatchKinds kinds)
@@ -127,6 +124,37 @@ public sealed class WatchTable<TWatcher>
             FireAll(change, ref receiver);
     }
 
+    /// <summary>Whether <see cref="Trigger"/> would fire an event for one watcher. It changes nothing.</summary>
+    internal bool WouldFire(TWatcher watcher, WatchEventType change, ZPath path)
+    {
+        ReadOnlySpan<char> rest = path.Value;
+        if ((ArmedAt(watcher, rest) & (EndedBy(change) | WatchKinds.Persistent | WatchKinds.Recursive)) != 0)
+            return true;
+
+        WatchKinds ofAncestors = _recursiveCount > 0 ? WatchKinds.Recursive : WatchKinds.None;
+        WatchKinds fired = change == WatchEventType.NodeDataChanged
+            ? ofAncestors
+            : ofAncestors | WatchKinds.Child | WatchKinds.Persistent;
+        for (; fired != WatchKinds.None && rest.Length > 1; fired = ofAncestors)
+        {
+            rest = ParentOf(rest);
+            if ((ArmedAt(watcher, rest) & fired) != 0)
+                return true;
+        }
+
+        return false;
+    }
+
+    private WatchKinds ArmedAt(TWatcher watcher, ReadOnlySpan<char> path) =>
+        _pathsBySpan.TryGetValue(path, out WatchedPath<TWatcher>? watched) && watcher.Find(watched) is { } watch
+            ? watch.Kinds
+            : WatchKinds.None;
+
+    // A deletion ends the child watches on the znode. They report the deletion, not a change of the children
+    // (DataTree.deleteNode).
+    private static WatchKinds EndedBy(WatchEventType change) =>
+        change == WatchEventType.NodeDeleted ? WatchKinds.OneShot : WatchKinds.Data;
+
     private void FireAll<TReceiver>(in Change change, ref TReceiver receiver)
         where TReceiver : IWatchReceiver<TWatcher>
     {
@@ -134,9 +162,7 @@ public sealed class WatchTable<TWatcher>
         WatchEvent? made = null;
         if (_paths.TryGetValue(change.Path.Value, out WatchedPath<TWatcher>? watched))
         {
-            // A deletion ends the child watches on the znode. They report the deletion, not a change of the children
-            // (DataTree.deleteNode).
-            WatchKinds once = change.Type == WatchEventType.NodeDeleted ? WatchKinds.OneShot : WatchKinds.Data;
+            WatchKinds once = EndedBy(change.Type);
             made = new WatchEvent(change.Type, watched.Path, change.Zxid);
             Fire(watched, made, firing, once, WatchKinds.Persistent | WatchKinds.Recursive, change.Acl, ref receiver);
         }

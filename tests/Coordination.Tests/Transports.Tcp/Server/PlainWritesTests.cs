@@ -51,7 +51,7 @@ public sealed class PlainWritesTests
         await using RawClient raw = await RawClient.OpenAsync(world.Server.EndPoint);
         int xid = 0;
         if (watches) // Then all its writes take the usual way.
-            Assert.Equal(ErrorCode.NoNode, await AskAsync(new ExistsRequest("/watched", Watch: true)));
+            Assert.Equal(ErrorCode.Ok, await AskAsync(new AddWatchRequest("/", AddWatchMode.PersistentRecursive)));
 
         byte[] data = [1, 2, 3];
         ErrorCode[] outcomes =
@@ -77,7 +77,7 @@ public sealed class PlainWritesTests
             where T : struct, IRequest
         {
             await raw.RequestAsync(++xid, request);
-            ReplyHeader header = await raw.ReadHeaderAsync();
+            ReplyHeader header = await ReadAnswerAsync(raw);
             Assert.Equal(xid, header.Xid);
             return header.Code;
         }
@@ -90,6 +90,22 @@ public sealed class PlainWritesTests
         List<string> shortWay = await WriteEveryKindAsync(watches: false);
 
         Assert.Equal(usualWay, shortWay);
+    }
+
+    [Fact]
+    public async Task An_event_comes_between_the_answers_to_writes_that_were_sent_together()
+    {
+        await using TcpWorld world = TcpWorld.Start();
+        await using RawClient raw = await RawClient.OpenAsync(world.Server.EndPoint);
+        using var writer = new JuteWriter();
+        RequestEncoder.Write(writer, WireDialect.Apache, new(1, 0), new ExistsRequest("/3", Watch: true));
+        for (int xid = 2; xid <= 4; xid++)
+            RequestEncoder.Write(writer, WireDialect.Apache, new(xid, 0), Creations[0] with { Path = $"/{xid}" });
+
+        await raw.SendAsync(writer.WrittenMemory);
+
+        foreach (int xid in (int[])[1, 2, SpecialXid.Notification, 3, 4])
+            Assert.Equal(xid, (await raw.ReadHeaderAsync()).Xid);
     }
 
     [Fact]
@@ -169,7 +185,7 @@ public sealed class PlainWritesTests
         await using RawClient raw = await RawClient.OpenAsync(world.Server.EndPoint);
         long begin = world.Ensemble.LastZxid.Value;
         if (watches) // Then all its writes take the usual way.
-            await AskAsync(new ExistsRequest("/watched", Watch: true));
+            await AskAsync(new AddWatchRequest("/", AddWatchMode.PersistentRecursive));
 
         var told = new List<string>();
         foreach (CreateRequest creation in Creations)
@@ -193,9 +209,15 @@ public sealed class PlainWritesTests
             where T : struct, IRequest
         {
             await raw.RequestAsync(1, request);
-            ReplyHeader header = await raw.ReadHeaderAsync();
+            ReplyHeader header = await ReadAnswerAsync(raw);
             return $"{request}: {header.Code}, zxid {header.Zxid.Value - begin}";
         }
+    }
+
+    private static async Task<ReplyHeader> ReadAnswerAsync(RawClient raw)
+    {
+        ReplyHeader header = await raw.ReadHeaderAsync();
+        return header.Xid == SpecialXid.Notification ? await ReadAnswerAsync(raw) : header;
     }
 
     private static void Write(JuteWriter writer, in RequestHeader header)

@@ -59,16 +59,18 @@ public class WatchTablePropertyTests
                 list.DisarmAll(watcher.Name);
                 break;
             default:
-                Trigger(new Change(new Zxid(zxid), step.Type, step.Path), table, list);
+                Trigger(new Change(new Zxid(zxid), step.Type, step.Path), table, list, watcher);
                 break;
         }
     }
 
     // Watchers of one event have no order among each other; events have.
-    private static void Trigger(in Change change, WatchTable<NamedWatcher> table, ListOfWatches list)
+    private static void Trigger(in Change change, WatchTable<NamedWatcher> table, ListOfWatches list, NamedWatcher one)
     {
         var fired = new FiredEvents();
+        bool wouldFire = table.WouldFire(one, change.Type, change.Path);
         table.Trigger(change, ref fired);
+        Assert.Equal(wouldFire, fired.All.Exists(told => told.StartsWith(one.Name, StringComparison.Ordinal)));
         Zxid zxid = change.Zxid;
         Assert.All(fired.Events, told => Assert.Equal(zxid, told.Zxid));
 

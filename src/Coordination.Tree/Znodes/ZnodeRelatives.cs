@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Coordination.Tree.Znodes;
 
 /// <summary>Reads the ancestors and the descendants of a znode.</summary>
@@ -26,19 +28,31 @@ internal static class ZnodeRelatives
         }));
     }
 
-    /// <summary>Returns the names of a znode's children.</summary>
-    public static string[] NamesOfChildren(this ZnodeStore store, Znode znode)
+    /// <summary>
+    /// Whether a znode has a path. Compares the names from the last one to the first. A read needs the array with the
+    /// last name anyway, and many paths share the others.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.NoInlining)] // Inlined, it would use up the inlining budget of its callers.
+    public static bool IsAt(this ZnodeStore store, Znode znode, ReadOnlySpan<char> path)
     {
-        if (znode.Children is not { } children)
-            return [];
-
-        int[] slots = new int[children.Count];
-        children.CopyTo(slots);
-        string[] names = new string[slots.Length];
-        for (int i = 0; i < names.Length; i++)
-            names[i] = store[slots[i]].NameText;
-        return names;
+        int end = path.Length;
+        while (true)
+        {
+            ref readonly ZnodeHeader header = ref znode.Fields;
+            int slash = end - header.NameLength - 1;
+            if (slash < 0 || path[slash] != '/' || !znode.IsNamed(path[(slash + 1)..end]))
+                return false;
+            bool isTop = header.ParentSlot == ZnodeStore.RootSlot;
+            if (isTop || slash == 0)
+                return isTop && slash == 0;
+            znode = store[header.ParentSlot];
+            end = slash;
+        }
     }
+
+    /// <summary>Returns the names of a znode's children.</summary>
+    public static string[] NamesOfChildren(this ZnodeStore store, Znode znode) =>
+        znode.Children is { } children ? store.Names.Of(children) : [];
 
     /// <summary>Returns the number of znodes at and below a znode, and the size of their data in bytes.</summary>
     public static (long Znodes, long DataBytes) MeasureFrom(this ZnodeStore store, Znode top)

@@ -31,12 +31,15 @@ internal sealed class ZnodeStore
         _digests = new DigestSum(_slots, acls);
         Segments = new RecordSegments(_slots, _found);
         LookAhead = new LookAhead(_slots, _found);
+        Names = new ListedNames(_slots);
     }
 
     /// <summary>The memory for the records of new znodes. Compact it between two commands.</summary>
     public RecordSegments Segments { get; }
 
     public LookAhead LookAhead { get; }
+
+    public ListedNames Names { get; }
 
     public EphemeralIndex Ephemerals { get; } = new();
 
@@ -168,6 +171,7 @@ internal sealed class ZnodeStore
         CountOut(slot, znode);
         ChildrenOf(znode).Remove(znode, slot);
         _found.Remove(slot, znode);
+        Names.Remove(slot);
         _slots.Free(slot);
         _journal?.Unlinked(znode);
     }
@@ -323,7 +327,7 @@ internal sealed class ZnodeStore
     [MethodImpl(MethodImplOptions.NoInlining)] // Its locals would have to be cleared for each hot znode too.
     private Znode FindCold(ReadOnlySpan<char> path, string? text, Znode znode, ref int slot)
     {
-        if (znode.IsNone || !IsAt(znode, path))
+        if (znode.IsNone || !this.IsAt(znode, path))
         {
             if (Walk(path, out slot) is not { } found)
                 return default;
@@ -347,26 +351,6 @@ internal sealed class ZnodeStore
         _journal is null && znode.Extension is { } extension && extension.Captures == _slots.Captures
             ? extension
             : null;
-
-    // Compares the names from the last one to the first. A read needs the array with the last name anyway, and many
-    // paths share the others.
-    [MethodImpl(MethodImplOptions.NoInlining)] // Inlined, it would use up the inlining budget of its callers.
-    private bool IsAt(Znode znode, ReadOnlySpan<char> path)
-    {
-        int end = path.Length;
-        while (true)
-        {
-            ref readonly ZnodeHeader header = ref znode.Fields;
-            int slash = end - header.NameLength - 1;
-            if (slash < 0 || path[slash] != '/' || !znode.IsNamed(path[(slash + 1)..end]))
-                return false;
-            bool isTop = header.ParentSlot == RootSlot;
-            if (isTop || slash == 0)
-                return isTop && slash == 0;
-            znode = _slots[header.ParentSlot];
-            end = slash;
-        }
-    }
 
     // Not null: a znode with a child has a table of children.
     private ChildTable ChildrenOf(Znode child) => _slots[child.ParentSlot].Children!;

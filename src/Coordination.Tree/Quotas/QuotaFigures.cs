@@ -11,7 +11,7 @@ namespace Coordination.Tree.Quotas;
 /// <c>count=4,bytes=5=;byteHardLimit=9;countHardLimit=10</c>. Because of the extra <c>=</c>, servers before 3.7 ignore
 /// the hard limits, which they do not know.
 /// </remarks>
-internal sealed class QuotaFigures
+internal struct QuotaFigures()
 {
     /// <summary>The value of a missing number: no limit.</summary>
     public const long None = -1;
@@ -21,56 +21,74 @@ internal sealed class QuotaFigures
     private const string HardCountKey = "countHardLimit";
     private const string HardBytesKey = "byteHardLimit";
 
-    private readonly SortedDictionary<string, long> _figures = new(StringComparer.Ordinal);
+    // Each write below a quota reads the figures, so the usual ones need no object.
+    private long? _hardCount;
+    private long? _hardBytes;
+    private Dictionary<string, long>? _unknown;
 
-    public long Count
-    {
-        get => this[CountKey];
-        set => _figures[CountKey] = value;
-    }
+    public long Count { get; set; } = None;
 
-    public long Bytes
-    {
-        get => this[BytesKey];
-        set => _figures[BytesKey] = value;
-    }
+    public long Bytes { get; set; } = None;
 
-    public long HardCount => this[HardCountKey];
+    public readonly long HardCount => _hardCount ?? None;
 
-    public long HardBytes => this[HardBytesKey];
-
-    private long this[string key] => _figures.GetValueOrDefault(key, None);
+    public readonly long HardBytes => _hardBytes ?? None;
 
     public static bool TryParse(ReadOnlySpan<byte> data, out QuotaFigures figures)
     {
         figures = new QuotaFigures();
-        foreach (string pair in Encoding.UTF8.GetString(data).Split([',', ';'], StringSplitOptions.RemoveEmptyEntries))
+        foreach (Range pair in data.SplitAny(",;"u8))
         {
-            string[] parts = pair.Split('=');
-            if (parts.Length < 2 || !TryParseFigure(parts[1], out long value))
+            if (!data[pair].IsEmpty && !figures.TryAdd(data[pair]))
                 return false;
-            figures._figures[parts[0]] = value;
         }
 
         return true;
     }
 
-    private static bool TryParseFigure(string text, out long value) =>
-        long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out value);
+    public readonly byte[] ToBytes() => Encoding.UTF8.GetBytes(
+        string.Create(CultureInfo.InvariantCulture, $"{CountKey}={Count},{BytesKey}={Bytes}{WriteOthers()}"));
 
-    public byte[] ToBytes()
+    private bool TryAdd(ReadOnlySpan<byte> pair)
     {
-        var text = new StringBuilder();
-        text.Append(CultureInfo.InvariantCulture, $"{CountKey}={Count},{BytesKey}={Bytes}");
-        bool isFirst = true;
-        foreach ((string key, long value) in _figures)
-        {
-            if (key is CountKey or BytesKey)
-                continue;
-            text.Append(CultureInfo.InvariantCulture, $"{(isFirst ? "=;" : ";")}{key}={value}");
-            isFirst = false;
-        }
+        int equals = pair.IndexOf((byte)'=');
+        if (equals < 0 || !TryParseFigure(pair[(equals + 1)..], out long value))
+            return false;
 
-        return Encoding.UTF8.GetBytes(text.ToString());
+        ReadOnlySpan<byte> key = pair[..equals];
+        if (Ascii.Equals(key, CountKey))
+            Count = value;
+        else if (Ascii.Equals(key, BytesKey))
+            Bytes = value;
+        else if (Ascii.Equals(key, HardCountKey))
+            _hardCount = value;
+        else if (Ascii.Equals(key, HardBytesKey))
+            _hardBytes = value;
+        else
+            (_unknown ??= [])[Encoding.UTF8.GetString(key)] = value;
+        return true;
+    }
+
+    private static bool TryParseFigure(ReadOnlySpan<byte> text, out long value)
+    {
+        if (text.IndexOf((byte)'=') is >= 0 and var end)
+            text = text[..end];
+        return long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out value);
+    }
+
+    private readonly string WriteOthers()
+    {
+        if (_hardCount is null && _hardBytes is null && _unknown is null)
+            return "";
+
+        var others = new SortedDictionary<string, long>(_unknown ?? [], StringComparer.Ordinal);
+        if (_hardCount is { } count)
+            others[HardCountKey] = count;
+        if (_hardBytes is { } bytes)
+            others[HardBytesKey] = bytes;
+        var text = new StringBuilder("=");
+        foreach ((string key, long value) in others)
+            text.Append(CultureInfo.InvariantCulture, $";{key}={value}");
+        return text.ToString();
     }
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Coordination.Tree.Znodes;
 
 namespace Coordination.Tree.Quotas;
@@ -50,17 +49,17 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     /// Shorter data must also be within the quota. If there is a hard limit, it replaces the soft one.
     /// </summary>
     public bool Admits(Zxid zxid, ReadOnlySpan<char> path, long bytes, int znodes) =>
-        HasNone || IsWithinQuota(zxid, path, bytes, znodes);
+        (bytes == 0 && znodes == 0) || HasNone || IsWithinQuota(zxid, path, bytes, znodes);
 
     private bool IsWithinQuota(Zxid zxid, ReadOnlySpan<char> path, long bytes, int znodes)
     {
         if (!TryFindQuota(path, out int prefixLength, out Znode quota))
             return true;
-        if (!TryRead(quota, LimitsName, out QuotaFigures? limits, out _)
-            || !TryRead(quota, StatsName, out QuotaFigures? used, out _))
+        if (!TryRead(quota, LimitsName, out QuotaFigures limits, out _)
+            || !TryRead(quota, StatsName, out QuotaFigures used, out _))
             return true;
 
-        ZPath owner = ZPath.Trusted(path[..prefixLength].ToString());
+        ReadOnlySpan<char> owner = path[..prefixLength];
         return Admits(zxid, owner, QuotaResource.Count, znodes, used.Count, limits.Count, limits.HardCount)
             && Admits(zxid, owner, QuotaResource.Bytes, bytes, used.Bytes, limits.Bytes, limits.HardBytes);
     }
@@ -69,9 +68,9 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     /// Whether a hard limit would refuse a write that adds this number of bytes and znodes. Asking leaves no warning.
     /// </summary>
     public bool WouldRefuse(ReadOnlySpan<char> path, long bytes, int znodes) =>
-        MayRefuse && TryFindQuota(path, out _, out Znode quota)
-        && TryRead(quota, LimitsName, out QuotaFigures? limits, out _)
-        && TryRead(quota, StatsName, out QuotaFigures? used, out _)
+        (bytes != 0 || znodes != 0) && MayRefuse && TryFindQuota(path, out _, out Znode quota)
+        && TryRead(quota, LimitsName, out QuotaFigures limits, out _)
+        && TryRead(quota, StatsName, out QuotaFigures used, out _)
         && (IsPast(znodes, used.Count, limits.HardCount) || IsPast(bytes, used.Bytes, limits.HardBytes));
 
     /// <summary>Finds the warning about a refused write; false if it was taken already, or dropped.</summary>
@@ -91,12 +90,16 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     private void AddUsage(ReadOnlySpan<char> path, long bytes, int znodes)
     {
         if (!TryFindQuota(path, out _, out Znode quota)
-            || !TryRead(quota, StatsName, out QuotaFigures? used, out int slot))
+            || !TryRead(quota, StatsName, out QuotaFigures used, out int slot))
             return;
 
         used.Count += znodes;
         used.Bytes += bytes;
-        store.Replace(slot, store[slot].WithDataOnly(used.ToBytes()));
+
+        // A write that adds nothing still brings the text into its usual form, which is part of the replicated state.
+        byte[] text = used.ToBytes();
+        if (!store[slot].DataSpan.SequenceEqual(text))
+            store.Replace(slot, store[slot].WithDataOnly(text));
     }
 
     /// <summary>
@@ -164,9 +167,9 @@ internal sealed class QuotaKeeper(ZnodeStore store)
         return !quota.IsNone;
     }
 
-    private bool TryRead(Znode quota, string name, [NotNullWhen(true)] out QuotaFigures? figures, out int slot)
+    private bool TryRead(Znode quota, string name, out QuotaFigures figures, out int slot)
     {
-        figures = null;
+        figures = default;
         return store.FindChild(quota, name, out slot) is { } znode
             && QuotaFigures.TryParse(znode.DataSpan, out figures);
     }
@@ -174,7 +177,8 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     private static bool IsPast(long added, long used, long hard) =>
         hard > QuotaFigures.None && added != 0 && used + added > hard;
 
-    private bool Admits(Zxid zxid, ZPath owner, QuotaResource resource, long added, long used, long soft, long hard)
+    private bool Admits(
+        Zxid zxid, ReadOnlySpan<char> owner, QuotaResource resource, long added, long used, long soft, long hard)
     {
         bool isHard = hard > QuotaFigures.None;
         long limit = isHard ? hard : soft;
@@ -184,7 +188,8 @@ internal sealed class QuotaKeeper(ZnodeStore store)
         bool refused = isHard && Enforces;
         if (_warnings.Count == MostWarnings)
             _warnings.Dequeue();
-        _warnings.Enqueue(new QuotaWarning(zxid, owner, resource, used + added, limit, refused));
+        ZPath path = ZPath.Trusted(owner.ToString());
+        _warnings.Enqueue(new QuotaWarning(zxid, path, resource, used + added, limit, refused));
         return !refused;
     }
 }

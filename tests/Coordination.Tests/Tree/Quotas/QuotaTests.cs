@@ -162,6 +162,18 @@ public sealed class QuotaTests
         Assert.Equal("count=1,bytes=0", Statistics("/a"));
     }
 
+    [Fact]
+    public void A_set_that_adds_nothing_passes_a_full_quota_and_brings_the_statistics_into_form()
+    {
+        _tree.Create("/a", data: "12");
+        SetQuota("/a", "byteHardLimit=1");
+        _tree.Set("/zookeeper/quota/a/zookeeper_stats", "bytes=2;count=01");
+
+        Assert.Equal(ErrorCode.Ok, _tree.TrySet("/a", "34"));
+
+        Assert.Equal("count=1,bytes=2", Statistics("/a"));
+    }
+
     private string Statistics(string path) => _tree.Data($"/zookeeper/quota{path}/zookeeper_stats");
 
     private void SetQuota(string path, string limits) => SetQuota(path, limits, _tree);

@@ -14,7 +14,7 @@ namespace Coordination.Recipes.Counters;
 /// the answer: the next read tells what came of it. Two things make that impossible: too many other writers since, or a
 /// person or program that wrote or replaced the znode by other means. Then the call throws
 /// <see cref="OutcomeUnknownException"/>. A counter that is deleted starts again at 0, also for a change under way.
-/// Each object is one writer, or several if its calls overlap, so keep the object.</para>
+/// Each object is one writer, so keep the object. Its overlapping changes take turns in this process.</para>
 /// <para><b>Fair.</b> A writer that has lost to others a few times stands in line below the znode, in the container
 /// <c>_writers</c>, and the others let it through. So a change gets in over a slow connection too. While no writer
 /// loses, nothing is written there.</para>
@@ -29,14 +29,17 @@ public sealed class AtomicCounter
 
     private readonly ICoordinationClient _client;
     private readonly VersionedWriter _writer;
-    private readonly Lock _sync = new();
-    private readonly Stack<CounterRecord.Mark> _idleWriters = [];
+
+    // Overlapping changes would read the same version, and all but one would be refused.
+    private readonly AsyncLock _turns;
+    private CounterRecord.Mark? _lastMark;
 
     internal AtomicCounter(ICoordinationClient client, ZPath path)
     {
         _client = client;
         Path = path;
         _writer = new VersionedWriter(client, path);
+        _turns = new AsyncLock(client.TimeProvider);
     }
 
     /// <summary>The znode that holds the value.</summary>
@@ -89,14 +92,14 @@ public sealed class AtomicCounter
         CounterChange change, ICounterCompanion? companion, CancellationToken cancellationToken)
     {
         await ContenderNames.ReadyAsync(_client, cancellationToken).ConfigureAwait(false);
-        CounterRecord.Mark mark = TakeWriter();
+        await _turns.EnterAsync(cancellationToken).ConfigureAwait(false);
         try
         {
-            return await ChangeAsync(change, companion, mark, cancellationToken).ConfigureAwait(false);
+            return await ChangeAsync(change, companion, NextMark(), cancellationToken).ConfigureAwait(false);
         }
         finally
         {
-            GiveBack(mark);
+            _turns.Leave();
         }
     }
 
@@ -116,19 +119,10 @@ public sealed class AtomicCounter
         return CounterRecord.Of(znode).Marks.Any(mark => mark.Writer == writer);
     }
 
-    private CounterRecord.Mark TakeWriter()
+    private CounterRecord.Mark NextMark()
     {
-        lock (_sync)
-        {
-            CounterRecord.Mark writer = _idleWriters.TryPop(out CounterRecord.Mark idle)
-                ? idle : new CounterRecord.Mark(ContenderNames.NextId(_client).ToString("N"), 0);
-            return writer with { Operation = writer.Operation + 1 };
-        }
-    }
-
-    private void GiveBack(CounterRecord.Mark writer)
-    {
-        lock (_sync)
-            _idleWriters.Push(writer);
+        CounterRecord.Mark last = _lastMark ?? new(ContenderNames.NextId(_client).ToString("N"), 0);
+        _lastMark = last with { Operation = last.Operation + 1 };
+        return _lastMark.Value;
     }
 }

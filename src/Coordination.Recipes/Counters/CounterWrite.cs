@@ -37,8 +37,8 @@ internal sealed class CounterWrite(
         CounterAttempt? attempt = null;
         try
         {
-            (ZNode? znode, bool isAnybodyInLine) = await ReadAsync(cancellationToken).ConfigureAwait(false);
-            CounterRecord now = CounterRecord.Of(znode);
+            (ZNode? znode, CounterRecord now, bool isAnybodyInLine) =
+                await ReadAsync(cancellationToken).ConfigureAwait(false);
             bool? hasHappened = _open is null ? false : HasHappened(_open, now, znode?.Stat);
             if (hasHappened == true)
                 return (true, _open!.Record.Value); // Not null: it was judged.
@@ -81,17 +81,23 @@ internal sealed class CounterWrite(
 
     // A server may be behind. A write finds that out by the version. But an unexpected value leads to no write, and
     // another server may not have applied yet what came of an open attempt.
-    private async ValueTask<(ZNode? Znode, bool IsAnybodyInLine)> ReadAsync(CancellationToken cancellationToken)
+    private async ValueTask<Reading> ReadAsync(CancellationToken cancellationToken)
     {
         if (_open is null)
         {
-            (ZNode? Znode, bool) read = await writer.Line.ReadAsync(cancellationToken).ConfigureAwait(false);
-            if (change.Of(CounterRecord.Of(read.Znode).Value) is not null)
+            Reading read = await ReadOnceAsync(cancellationToken).ConfigureAwait(false);
+            if (change.Of(read.Record.Value) is not null)
                 return read;
         }
 
         await client.SyncAsync(path, options: null, cancellationToken).ConfigureAwait(false);
-        return await writer.Line.ReadAsync(cancellationToken).ConfigureAwait(false);
+        return await ReadOnceAsync(cancellationToken).ConfigureAwait(false);
+    }
+
+    private async ValueTask<Reading> ReadOnceAsync(CancellationToken cancellationToken)
+    {
+        (ZNode? znode, bool isAnybodyInLine) = await writer.Line.ReadAsync(cancellationToken).ConfigureAwait(false);
+        return new Reading(znode, CounterRecord.Of(znode), isAnybodyInLine);
     }
 
     // The open attempt may have taken effect since the counter was read. Then its companion does not apply any more.
@@ -99,8 +105,8 @@ internal sealed class CounterWrite(
     {
         if (_open is not { } open)
             return null;
-        (ZNode? znode, _) = await ReadAsync(cancellationToken).ConfigureAwait(false);
-        return HasHappened(open, CounterRecord.Of(znode), znode?.Stat) == true ? open.Record.Value : null;
+        (ZNode? znode, CounterRecord now, _) = await ReadAsync(cancellationToken).ConfigureAwait(false);
+        return HasHappened(open, now, znode?.Stat) == true ? open.Record.Value : null;
     }
 
     /// <summary>Whether an attempt without an answer has taken effect; null if it may yet.</summary>
@@ -161,4 +167,6 @@ internal sealed class CounterWrite(
             await client.SetAsync(path, data, version, options: null, cancellationToken).ConfigureAwait(false);
         }
     }
+
+    private readonly record struct Reading(ZNode? Znode, CounterRecord Record, bool IsAnybodyInLine);
 }

@@ -23,6 +23,9 @@ internal sealed class AsyncLock(TimeProvider timeProvider)
                 return;
             }
 
+            // Otherwise all callers that give up during an outage would stay here until its end.
+            while (_waiting.TryPeek(out Completion<bool>? oldest) && oldest.IsDecided)
+                _waiting.Dequeue();
             turn = new Completion<bool>(WorkScheduler.For(timeProvider));
             _waiting.Enqueue(turn);
         }

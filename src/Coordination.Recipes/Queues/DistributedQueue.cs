@@ -30,7 +30,7 @@ namespace Coordination.Recipes.Queues;
 /// <para><b>Cost.</b> The queue itself wakes only the first two clients in line; each other client is woken by those
 /// before it. So the messages that one item costs do not grow with the number of clients that wait. Each object is one
 /// writer to the queue's znode, which records the last <see cref="AtomicCounter.MostWriters"/> writers, so keep the
-/// object.</para>
+/// object. Its overlapping puts take turns in this process, but not while they wait for room.</para>
 /// </remarks>
 public sealed class DistributedQueue
 {

@@ -63,7 +63,8 @@ public sealed class HerdTests
             await counter.SetAsync(0);
             await new WriterLine(process.Client, Path).StandAsync(default);
 
-            await Task.WhenAll(Enumerable.Range(0, Many).Select(_ => counter.AddAsync(1).AsTask()));
+            await Task.WhenAll(
+                Enumerable.Range(0, Many).Select(_ => process.Client.Counter(Path).AddAsync(1).AsTask()));
 
             Assert.Equal(Many, await counter.GetAsync());
             Stat stat = (await process.Client.GetAsync(Path)).Stat;

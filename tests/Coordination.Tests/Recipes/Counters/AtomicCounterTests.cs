@@ -9,6 +9,7 @@ namespace Coordination.Tests.Recipes.Counters;
 public sealed class AtomicCounterTests
 {
     private static readonly ZPath Path = "/counters/orders";
+    private static readonly TimeSpan Latency = TimeSpan.FromMilliseconds(1);
 
     private readonly InMemoryClient _world = new();
 
@@ -101,6 +102,30 @@ public sealed class AtomicCounterTests
             simulation.Heal(a);
 
             await Assert.ThrowsAsync<OutcomeUnknownException>(async () => await adding);
+        });
+
+    [Fact]
+    public Task Overlapping_additions_of_one_object_take_one_write_each_and_a_cancelled_one_none() =>
+        Simulation.RunAsync(1, async simulation =>
+        {
+            SimulatedEnsemble ensemble = simulation.InMemory();
+            SimulatedProcess a = simulation.Spawn("a", StayAsync);
+            await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+            a.Transport.Faults = new Faults { MinLatency = Latency, MaxLatency = Latency };
+            AtomicCounter counter = a.Client.Counter(Path);
+            await counter.SetAsync(0);
+            int before = ensemble.Ordered.Count;
+            using var impatience = new CancellationTokenSource();
+
+            Task<long> first = counter.AddAsync(1).AsTask();
+            Task<long> cancelled = counter.AddAsync(1_000, impatience.Token).AsTask();
+            Task<long>[] later = [.. Enumerable.Range(0, 49).Select(_ => counter.AddAsync(1).AsTask())];
+            impatience.Cancel();
+            long[] sums = await Task.WhenAll([first, .. later]);
+
+            Assert.Equal(50, ensemble.Ordered.Count - before);
+            Assert.Equal(Enumerable.Range(1, 50).Select(i => (long)i), sums);
+            Assert.True(cancelled.IsCanceled);
         });
 
     [Fact]

@@ -14,7 +14,10 @@ internal readonly record struct ItemName(int Priority, long Number, long DueMs)
 {
     private const string Waiting = "item";
     private const string PutAside = "dead";
-    private const string HeldPrefix = "held.";
+    private const string InHand = "held";
+
+    /// <summary>The digits of <see cref="long.MaxValue"/>.</summary>
+    private const int MostDigits = 19;
 
     /// <summary>The last millisecond that a date can have. Only a person can have written a later one.</summary>
     private const long LastDueMs = 253_402_300_799_999;
@@ -26,7 +29,7 @@ internal readonly record struct ItemName(int Priority, long Number, long DueMs)
     public string Item => Text(Waiting);
 
     /// <summary>The name of the znode that shows that a client has the item in hand.</summary>
-    public string Held => string.Create(CultureInfo.InvariantCulture, $"{HeldPrefix}{Number}");
+    public string Held => string.Create(CultureInfo.InvariantCulture, $"{InHand}.{Number}");
 
     /// <summary>The item's name after it was put aside.</summary>
     public string Dead => Text(PutAside);
@@ -39,8 +42,9 @@ internal readonly record struct ItemName(int Priority, long Number, long DueMs)
     public static bool TryParseHeld(string text, out long number)
     {
         number = 0;
-        return text.StartsWith(HeldPrefix, StringComparison.Ordinal)
-            && TryParseNumber(text.AsSpan(HeldPrefix.Length), out number);
+        int at = InHand.Length;
+        return text.StartsWith(InHand, StringComparison.Ordinal) && TryReadNumber(text, ref at, out number)
+            && at == text.Length;
     }
 
     private string Text(string kind) =>
@@ -49,22 +53,37 @@ internal readonly record struct ItemName(int Priority, long Number, long DueMs)
     private static bool TryParse(string kind, string text, out ItemName name)
     {
         name = default;
-        Span<Range> parts = stackalloc Range[5];
-        ReadOnlySpan<char> all = text;
-        if (all.Split(parts, '.') != 4 || !all[parts[0]].SequenceEqual(kind))
+        int at = kind.Length;
+        if (!text.StartsWith(kind, StringComparison.Ordinal)
+            || !TryReadNumber(text, ref at, out long priority) || priority is < int.MinValue or > int.MaxValue
+            || !TryReadNumber(text, ref at, out long number) || number < 0
+            || !TryReadNumber(text, ref at, out long dueMs) || dueMs is < 0 or > LastDueMs)
             return false;
-        bool isOne = TryParseNumber(all[parts[1]], out long priority) & priority is >= int.MinValue and <= int.MaxValue
-            & TryParseNumber(all[parts[2]], out long number) & number >= 0
-            & TryParseNumber(all[parts[3]], out long dueMs) & dueMs is >= 0 and <= LastDueMs;
-        name = new ItemName(unchecked((int)priority), number, dueMs);
-        return isOne;
+        name = new ItemName((int)priority, number, dueMs);
+        return at == text.Length;
     }
 
-    // A person may have written a number in another way, such as 007. That is the name of another znode.
-    private static bool TryParseNumber(ReadOnlySpan<char> text, out long number)
+    // Reads a dot and a number. Each take reads all names, and Split with long.TryParse took most of its time.
+    private static bool TryReadNumber(string text, ref int at, out long number)
     {
-        ReadOnlySpan<char> digits = text.StartsWith('-') ? text[1..] : text;
-        bool isPlain = digits is "0" ? digits.Length == text.Length : digits is [>= '1' and <= '9', ..];
-        return long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out number) && isPlain;
+        number = 0;
+        ReadOnlySpan<char> rest = text.AsSpan(at);
+        if (rest is ['.', '0', ..])
+        {
+            at += 2; // A person may have written 007. That is the name of another znode, and fails after the 0.
+            return true;
+        }
+
+        bool isNegative = rest is ['.', '-', >= '1' and <= '9', ..];
+        if (!isNegative && rest is not ['.', >= '1' and <= '9', ..])
+            return false;
+        int first = isNegative ? 2 : 1;
+        int end = first;
+        ulong size = 0;
+        for (; end < rest.Length && char.IsAsciiDigit(rest[end]); end++)
+            size = unchecked((size * 10) + (uint)(rest[end] - '0'));
+        at += end;
+        number = unchecked(isNegative ? -(long)size : (long)size);
+        return end - first <= MostDigits && size <= long.MaxValue;
     }
 }

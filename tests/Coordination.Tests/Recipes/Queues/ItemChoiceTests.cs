@@ -17,12 +17,33 @@ public sealed class ItemChoiceTests
             && !ItemName.TryParseItem(name.Dead, out _) && !ItemName.TryParseItem(name.Held, out _);
     }
 
+    [Theory, InlineData(int.MinValue), InlineData(int.MaxValue)]
+    public void The_greatest_numbers_are_read(int priority)
+    {
+        var name = new ItemName(priority, long.MaxValue, DateTimeOffset.MaxValue.ToUnixTimeMilliseconds());
+
+        Assert.True(ItemName.TryParseItem(name.Item, out ItemName read));
+        Assert.Equal(name, read);
+    }
+
     [Theory]
     [InlineData("item.0.1")]
     [InlineData("item.0.1.2.3")]
     [InlineData("item.0.-1.0")]
     [InlineData("item.x.1.0")]
     [InlineData("item.0.1.253402300800000")]
+    [InlineData("item")]
+    [InlineData("item.0.1.")]
+    [InlineData("items.0.1.0")]
+    [InlineData("item.0..0")]
+    [InlineData("item.0.007.0")]
+    [InlineData("item.0.1.00")]
+    [InlineData("item.-0.1.0")]
+    [InlineData("item.+1.1.0")]
+    [InlineData("item.0.1.0x")]
+    [InlineData("item.2147483648.1.0")]
+    [InlineData("item.0.9223372036854775808.0")]
+    [InlineData("item.0.18446744073709551617.0")]
     [InlineData("_c_x-take-0000000001")]
     public void Strangers_are_no_items(string name)
     {

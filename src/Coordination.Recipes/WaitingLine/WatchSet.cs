@@ -109,6 +109,7 @@ internal sealed class WatchSet(ICoordinationClient client) : IDisposable
                 Timeout.InfiniteTimeSpan);
             Task silent = silence.FiredAsync(CancellationToken.None).AsTask();
             await Task.WhenAny(fired, silent).ConfigureAwait(false);
+            EndQuietly(silence);
             if (!fired.IsCompleted && await IsAnyGoneAsync(_present, cancellationToken).ConfigureAwait(false))
                 return null;
         }
@@ -151,9 +152,13 @@ internal sealed class WatchSet(ICoordinationClient client) : IDisposable
 
         Task[] fired = [.. watches.Select(watch => watch.FiredAsync(cancellationToken).AsTask())];
         Task first = await Task.WhenAny(fired).ConfigureAwait(false);
+        watches.ForEach(EndQuietly);
         await first.ConfigureAwait(false);
         return null;
     }
+
+    // Disposing would cancel the task that waits for the watch, and so throw an exception at each hand-over.
+    private static void EndQuietly(OneShotWatch watch) => watch.TryFire(TimeIsUp);
 
     public void Dispose()
     {

@@ -28,6 +28,11 @@ internal sealed class CacheFold(CacheRange range, bool keepsData)
     // After so many points an older state of a znode will do, if no zxid tells which state it is.
     private const int MostStarved = 30;
 
+    // A search plays all events. With a long backlog of unread znodes, a failed one is repeated only after several
+    // answers. Their number divides MostStarved and MostUnmixed, so the last search before each of these takes place.
+    private const int LongBacklog = 1_024;
+    private const int AnswersPerSearch = 10;
+
     private readonly Dictionary<string, ChangedZnode> _changed = new(StringComparer.Ordinal);
     private readonly Queue<ChangedZnode> _dirty = new();
     private readonly List<ChangedZnode.Event> _events = [];
@@ -150,14 +155,17 @@ internal sealed class CacheFold(CacheRange range, bool keepsData)
     /// Shows the newest state that is completely known; false if that is shown already. After the whole tree was read
     /// again, its state is shown again even if nothing has changed.
     /// </summary>
-    public bool TryAdvance()
+    /// <param name="expectsAnswers">Whether another call is certain to follow, so that this one may be skipped.</param>
+    public bool TryAdvance(bool expectsAnswers = false)
     {
         if (_listing is { IsOver: true } listing && _toldTo >= _syncedTo)
             EndListing(listing);
         if (_base is null || _pointCount == 0)
             return false;
-        int point = LastKnownPoint(_base);
-        bool mixes = point < 0 && _missedCount % (MostUnmixed + 1) == MostUnmixed;
+        int sinceMixing = _missedCount % (MostUnmixed + 1);
+        bool skips = expectsAnswers && _dirty.Count >= LongBacklog && sinceMixing % AnswersPerSearch != 0;
+        int point = skips ? -1 : LastKnownPoint(_base);
+        bool mixes = point < 0 && sinceMixing == MostUnmixed;
         if (mixes)
         {
             _takesOlder = false;

@@ -58,7 +58,7 @@ internal sealed class ChangedZnode(ZPath path)
         State = null;
         IsKnown = isKnown || (FirstEvent is { } first
             ? first == WatchEventType.NodeCreated
-            : _readings.Exists(reading => reading.Znode is { } znode && znode.Stat.Czxid > anchor));
+            : WasCreatedAfter(anchor));
     }
 
     /// <summary>Plays an event.</summary>
@@ -75,7 +75,7 @@ internal sealed class ChangedZnode(ZPath path)
         State = null;
         if (IsKnown)
             return;
-        int shown = _readings.FindIndex(Shows(change));
+        int shown = FindReading(change);
         if (shown < 0 && takesOlder && change.Zxid is null)
         {
             shown = _readings.FindLastIndex(static reading => reading.Znode is not null);
@@ -86,7 +86,19 @@ internal sealed class ChangedZnode(ZPath path)
         State = IsKnown ? _readings[shown].Znode : null;
     }
 
-    private static Predicate<Reading> Shows(Event change) => reading => reading.Shows(change);
+    // A backlog is played again after each answer, so playing allocates nothing.
+    private int FindReading(in Event change)
+    {
+        for (int i = 0; i < _readings.Count; i++)
+        {
+            if (_readings[i].Shows(change))
+                return i;
+        }
+
+        return -1;
+    }
+
+    private bool WasCreatedAfter(Zxid anchor) => _readings.Exists(reading => reading.Znode?.Stat.Czxid > anchor);
 
     /// <summary>An event that the shown state does not include yet.</summary>
     /// <param name="Position">Its number among all events of the stream.</param>

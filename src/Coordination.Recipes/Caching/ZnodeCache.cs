@@ -206,7 +206,7 @@ public sealed partial class ZnodeCache : IAsyncDisposable
             events.TakeThose(_fold.Add);
         }
 
-        bool hasAdvanced = _fold.TryAdvance();
+        bool hasAdvanced = _fold.TryAdvance(expectsAnswers: reads.Count > 0);
         if (Problem() is { } problem)
             return problem;
         if (hasAdvanced)

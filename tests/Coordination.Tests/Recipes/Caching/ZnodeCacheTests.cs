@@ -26,6 +26,19 @@ public sealed class ZnodeCacheTests
     }
 
     [Fact]
+    public void An_import_with_a_long_backlog_is_shown_without_another_change()
+    {
+        ZnodeCache cache = Start("/app");
+        ICoordinationTransaction import = _admin.Transaction();
+        for (int i = 0; i < 4_000; i++)
+            import.Create($"/app/{i}");
+
+        _world.Finish(import.CommitAsync());
+
+        Assert.Equal((4_004, false), (cache.Current.Count, cache.Current.IsMixed));
+    }
+
+    [Fact]
     public void It_holds_the_subtree_and_follows_it()
     {
         ZnodeCache cache = Start("/app");

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
@@ -242,7 +243,7 @@ internal sealed class PeerLink(
             }
 
             if (most > _buffer.Length)
-                stream.Write(Frame(message, most));
+                SendLong(stream, message, most);
             else
                 length += PeerFrame.Write(message, _buffer.AsSpan(length));
         }
@@ -250,10 +251,11 @@ internal sealed class PeerLink(
         stream.Write(_buffer.AsSpan(0, length));
     }
 
-    private static ReadOnlySpan<byte> Frame(PeerMessage message, int most)
+    private static void SendLong(Stream stream, PeerMessage message, int most)
     {
-        byte[] frame = new byte[most];
-        return frame.AsSpan(0, PeerFrame.Write(message, frame));
+        using IMemoryOwner<byte> rented = MemoryPool<byte>.Shared.Rent(most);
+        Span<byte> frame = rented.Memory.Span;
+        stream.Write(frame[..PeerFrame.Write(message, frame)]);
     }
 
     private void HangUp()

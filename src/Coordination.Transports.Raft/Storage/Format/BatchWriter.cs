@@ -13,10 +13,17 @@ internal sealed class BatchWriter
     public const int MostFixedBytes =
         (2 * RecordHeader.Size) + RecordHeader.HardStateBytes + RecordHeader.TruncateBytes;
 
+    /// <summary>
+    /// A very large buffer is given up after this many small batches in a row. A burst of large values would otherwise
+    /// let it grow again for each batch.
+    /// </summary>
+    public const int SmallBatchesUntilShrinking = 64;
+
     private const int UsualBytes = 4 << 10;
     private const int MostKeptBytes = 4 << 20;
 
     private byte[] _buffer = new byte[UsualBytes];
+    private int _batchesLeft; // Until a very large buffer is given up.
 
     /// <summary>The number of bytes in the buffer, with the header.</summary>
     public int Length { get; private set; } = Batch.HeaderBytes;
@@ -68,10 +75,12 @@ internal sealed class BatchWriter
 
     public void Clear()
     {
+        if (Length > MostKeptBytes / 4)
+            _batchesLeft = SmallBatchesUntilShrinking;
+        else if (_buffer.Length > MostKeptBytes && --_batchesLeft <= 0)
+            _buffer = new byte[UsualBytes];
         Length = Batch.HeaderBytes;
         Count = 0;
-        if (_buffer.Length > MostKeptBytes)
-            _buffer = new byte[UsualBytes];
     }
 
     private Span<byte> Record(RecordType type, int bodyBytes)

@@ -25,6 +25,24 @@ public sealed class BatchTests
         Assert.False(Batch.IsValid(segment, Place, Nonce ^ (1UL << 40), out _));
     }
 
+    [Theory]
+    [InlineData(BatchWriter.SmallBatchesUntilShrinking - 1, true)]
+    [InlineData(BatchWriter.SmallBatchesUntilShrinking, false)]
+    public void A_very_large_buffer_stays_until_its_burst_is_over(int smallBatches, bool stays)
+    {
+        _writer.Entry(new Entry(1, 1, EntryKind.Command, new byte[5 << 20]));
+        ReadOnlySpan<byte> large = _writer.Seal(1, Nonce, Place);
+        _writer.Clear();
+
+        for (int i = 0; i < smallBatches; i++)
+        {
+            _writer.End();
+            _writer.Clear();
+        }
+
+        Assert.Equal(stays, _writer.Seal(2, Nonce, Place).Overlaps(large));
+    }
+
     [Fact]
     public void Batches_are_found_where_they_may_begin()
     {

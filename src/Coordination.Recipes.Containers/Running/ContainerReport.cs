@@ -45,6 +45,9 @@ public sealed record ContainerReport
     /// <summary>The bytes to pull, as far as the engine knows; 0 unless a pull is under way.</summary>
     public long ImageBytes { get; init; }
 
+    /// <summary>The <see cref="Deciding.RunWish.Work"/> of a job that was started, and must not be again.</summary>
+    internal string? StartedWork { get; init; }
+
     /// <summary>The <see cref="Deciding.RunWish.Work"/> of a container that has ended for good; else null.</summary>
     internal string? EndedWork { get; init; }
 

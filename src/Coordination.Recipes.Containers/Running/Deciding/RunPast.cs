@@ -51,7 +51,7 @@ internal sealed record RunPast
         ExaminedStart = told.State is ContainerRunState.BackingOff or ContainerRunState.Succeeded
             or ContainerRunState.Failed ? told.StartedAt : "",
         End = told.State is ContainerRunState.Succeeded or ContainerRunState.Failed ? told.State : told.EndedAs,
-        WasStarted = told.State is ContainerRunState.Running or ContainerRunState.Unhealthy or ContainerRunState.Paused,
+        WasStarted = told.StartedWork is not null,
         FailureCount = told.FailureCount,
         Problem = told.Problem,
         LogTail = told.LogTail,

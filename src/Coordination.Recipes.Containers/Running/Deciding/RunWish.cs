@@ -25,8 +25,8 @@ internal sealed record RunWish
 
     /// <summary>Stands for the work. A change of the request that keeps it does not repeat a finished job.</summary>
     /// <remarks>
-    /// Reports store it as <c>endedWork</c>. So the text must stay the same in all versions of the library, and with it
-    /// the names in <see cref="ContainerRestart"/>. Otherwise an updated runner could repeat finished jobs.
+    /// Reports store it as <c>startedWork</c> or <c>endedWork</c>. So the text must stay the same in all versions,
+    /// and with it the names in <see cref="ContainerRestart"/>. Otherwise an updated runner could repeat jobs.
     /// </remarks>
     public string Work => $"{Since.Value}-{Fingerprint}-{Request?.Restart}";
 }

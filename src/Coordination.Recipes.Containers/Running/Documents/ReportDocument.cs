@@ -30,6 +30,8 @@ internal sealed class ReportDocument
 
     public long? ImageBytes { get; set; }
 
+    public string? StartedWork { get; set; }
+
     public string? EndedWork { get; set; }
 
     public string? EndedAs { get; set; }
@@ -47,6 +49,7 @@ internal sealed class ReportDocument
         LogTail = report.LogTail.Count == 0 ? null : report.LogTail.ToArray(),
         PulledBytes = report.PulledBytes == 0 ? null : report.PulledBytes,
         ImageBytes = report.ImageBytes == 0 ? null : report.ImageBytes,
+        StartedWork = report.StartedWork,
         EndedWork = report.EndedWork,
         EndedAs = report.EndedAs is { } end ? EnumText.Of(end) : null,
     };
@@ -64,6 +67,7 @@ internal sealed class ReportDocument
         LogTail = [.. (LogTail ?? []).OfType<string>()],
         PulledBytes = PulledBytes ?? 0,
         ImageBytes = ImageBytes ?? 0,
+        StartedWork = StartedWork,
         EndedWork = EndedWork,
         EndedAs = EnumText.ValueOf<ContainerRunState>(EndedAs),
     };

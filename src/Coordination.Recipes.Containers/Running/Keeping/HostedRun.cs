@@ -69,12 +69,13 @@ internal sealed class HostedRun(string name, ContainerReport? told)
     /// </summary>
     public CancellationTokenSource Ask(RunWish? next)
     {
+        string? toldWork = told?.EndedWork ?? told?.StartedWork;
         if (Wish is not null || told is null)
             Past = Past.AfterChange(isSameWork: next?.Work == Wish?.Work);
         else if (told.Revision == next?.Revision)
             Past = RunPast.Of(told);
         else
-            Past = RunPast.Of(told).AfterChange(isSameWork: next is not null && next.Work == told.EndedWork);
+            Past = RunPast.Of(told).AfterChange(isSameWork: next is not null && next.Work == toldWork);
 
         ClaimProblem = null;
         ZPath? claim = next?.Request?.Claim?.Znode;

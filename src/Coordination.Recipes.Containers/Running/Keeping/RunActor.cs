@@ -41,7 +41,7 @@ internal sealed class RunActor(
                 return await CreateAsync(sight, cancellationToken).ConfigureAwait(false);
             case RunStep.Start:
                 await engine.StartAsync(id, cancellationToken).ConfigureAwait(false);
-                return past;
+                return sight.Tag?.Since == sight.Wish?.Since ? past with { WasStarted = true } : past;
             case RunStep.Update:
                 ContainerLimits limits = sight.Request.Spec.Limits;
                 await engine.UpdateAsync(id, limits, cancellationToken).ConfigureAwait(false);

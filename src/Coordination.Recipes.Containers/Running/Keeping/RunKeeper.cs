@@ -241,6 +241,8 @@ internal sealed partial class RunKeeper(
     private static ContainerReport ReportOf(RunSight sight, RunDecision next, ContainerRunState state)
     {
         ContainerDetails? container = sight.Tag is null ? null : sight.Container;
+        bool isBegunJob = sight.Past is { WasStarted: true, End: null }
+            && sight.Wish?.Request?.Restart == ContainerRestart.Never;
         return new ContainerReport
         {
             State = state,
@@ -252,6 +254,7 @@ internal sealed partial class RunKeeper(
             FailureCount = sight.Past.FailureCount,
             Problem = ReportText.Problem(next.Problem ?? sight.Past.Problem),
             LogTail = sight.Past.LogTail,
+            StartedWork = isBegunJob ? sight.Wish?.Work : null,
             EndedWork = sight.Past.End is null ? null : sight.Wish?.Work,
             EndedAs = sight.Past.End == state ? null : sight.Past.End,
         };

@@ -231,13 +231,17 @@ internal sealed class RunTable(string runner)
     }
 
     /// <summary>
-    /// Notes what is to be remembered of a step. If something else is asked by now, that is only the limits: the
-    /// container has them all the same.
+    /// Notes what is to be remembered of a step. If something else is asked by now, that is only the limits, which
+    /// the container has all the same, and a start of the same work.
     /// </summary>
     public void Note(HostedRun run, RunSight before, RunPast past)
     {
         lock (_sync)
-            run.Past = ReferenceEquals(run.Past, before.Past) ? past : run.Past with { Limits = past.Limits };
+        {
+            bool wasStarted = run.Past.WasStarted || (past.WasStarted && run.Wish?.Work == before.Wish?.Work);
+            run.Past = ReferenceEquals(run.Past, before.Past)
+                ? past : run.Past with { Limits = past.Limits, WasStarted = wasStarted };
+        }
     }
 
     /// <summary>Notes when a container is to be looked at in any case. Returns false if it will be before.</summary>

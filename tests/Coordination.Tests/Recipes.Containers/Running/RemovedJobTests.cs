@@ -64,5 +64,60 @@ public sealed class RemovedJobTests
         Assert.Equal((ContainerRunState.Running, 2), ((await world.SeeAsync()).State, StartCountOf(world)));
     });
 
+    [Theory, InlineData(true, 0), InlineData(false, 1)]
+    public Task Neither_a_lost_engine_nor_another_order_hides_the_start_from_the_next_runner(
+        bool losesEngine, int order) => RunnerWorld.RunAsync(async world =>
+    {
+        await using (world.Start())
+        {
+            await world.AskAsync(Job);
+            if (losesEngine)
+                world.Engine.Crash();
+            await world.PassAsync(1);
+        }
+
+        world.Engine.IsDown = false;
+        await world.Engine.RemoveAsync("web-1", force: true);
+        await world.Runs.RequestAsync(RunnerWorld.Host, Job with { Order = order });
+        await using ContainerRunner later = world.Start();
+        await world.PassAsync(5);
+
+        Assert.Equal((ContainerRunState.Failed, 1), ((await world.SeeAsync()).State, StartCountOf(world)));
+    });
+
+    [Fact]
+    public Task A_start_counts_before_an_inspection_has_shown_it() => RunnerWorld.RunAsync(async world =>
+    {
+        await using ContainerRunner runner = world.Start();
+        world.Engine.Fails = () => StartCountOf(world) == 1;
+        await world.Runs.RequestAsync(RunnerWorld.Host, Job);
+        await world.PassAsync(1);
+
+        world.Engine.Die(world.Container().Id);
+        world.Engine.Remove(world.Container().Id);
+        world.Engine.Fails = null;
+        await world.PassAsync(15);
+
+        Assert.Equal((ContainerRunState.Failed, 1), ((await world.SeeAsync()).State, StartCountOf(world)));
+    });
+
+    [Fact]
+    public Task The_container_of_an_earlier_request_is_no_start_of_a_new_one() => RunnerWorld.RunAsync(async world =>
+    {
+        await using (world.Start())
+            await world.AskAsync(Job);
+        await world.Runs.RemoveAsync(RunnerWorld.Host, Job.Name);
+        await world.Runs.RequestAsync(RunnerWorld.Host, Job);
+        await using (world.Start())
+            await world.PassAsync(1);
+
+        await using ContainerRunner third = world.Start();
+        await world.PassAsync(1);
+        world.Engine.Die(world.Container().Id);
+        await world.PassAsync(5);
+
+        Assert.Equal((ContainerRunState.Running, 2), ((await world.SeeAsync()).State, StartCountOf(world)));
+    });
+
     private static int StartCountOf(RunnerWorld world) => world.Engine.Acts.Count(static act => act == "start web-1");
 }

@@ -75,6 +75,9 @@ internal sealed class RaftCore
     /// <summary>The index of <see cref="Last"/>. Another thread may read it, but may get a wrong number.</summary>
     public long LastIndex => _state.Log.LastIndex;
 
+    /// <summary>The memory has the entries after this index.</summary>
+    public long LogStart => _state.Log.Start.Index;
+
     /// <summary>The last entry that is known to be committed.</summary>
     public long Commit => _state.Log.Commit;
 
@@ -189,7 +192,7 @@ internal sealed class RaftCore
             case RaftInput.SnapshotReady ready:
                 long kept = _state.Log.FindKept(
                     ready.Index, _state.Config.EntriesKeptBehindSnapshot, _state.Config.MostBytesKeptBehindSnapshot);
-                Replicator.Compact(_state, kept, ready.Bytes);
+                Replicator.Compact(_state, kept, ready);
                 break;
             case RaftInput.SnapshotSent sent when _state.Leading?.Find(sent.Peer) is { } peer:
                 Replicator.SnapshotSent(_state, peer);
@@ -252,6 +255,8 @@ internal sealed class RaftCore
             ReceiveOfTerm(from, message);
         else if (message is AppendRequest or Heartbeat or SnapshotReceived)
             _state.Promise(from, new HeartbeatAnswer(_state.Term, Round: 0)); // Tells an old leader to step down.
+        if (message.Term < _state.Term && message is SnapshotReceived late)
+            Following.OnLate(_state, late);
     }
 
     private void ReceiveOfTerm(byte from, RaftMessage message)

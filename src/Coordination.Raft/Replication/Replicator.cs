@@ -67,14 +67,16 @@ internal static class Replicator
     /// Removes the entries up to an index from memory, because a new snapshot has them. Entries stay if a member needs
     /// them after an earlier snapshot. Otherwise, during many writes, each snapshot would be outdated on arrival.
     /// </summary>
-    public static void Compact(CoreState state, long index, long snapshotBytes)
+    public static void Compact(CoreState state, long index, RaftInput.SnapshotReady snapshot)
     {
         if (index <= state.Log.Start.Index)
             return;
         long needed = state.Leading is { } leading ? FindNeeded(leading, index) : index;
 
         // The log between two snapshots grows with the state, so the limit must grow with it too.
-        long mostBytes = Math.Max(state.Config.MostBytesKeptForMembers, 2 * snapshotBytes);
+        long mostBytes = Math.Max(state.Config.MostBytesKeptForMembers, 2 * snapshot.Bytes);
+        if (snapshot.Awaited is { } awaited && awaited < needed && state.Log.BytesBetween(awaited, index) <= mostBytes)
+            needed = awaited;
         bool hasRoom = state.Log.BytesBetween(needed, index) <= mostBytes;
         state.Log.Compact(hasRoom ? needed : index);
     }

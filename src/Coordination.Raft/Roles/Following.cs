@@ -73,19 +73,27 @@ internal static class Following
         LogPosition position = snapshot.Position;
         bool isOld = position.Index <= state.Log.Commit && !PlantedRaftBugs.IsOn(PlantedRaftBugs.InstallsOldSnapshots);
         if (!isOld && state.Log.Has(position))
-        {
             Commit(state, position.Index);
-        }
         else if (!isOld)
-        {
-            state.Log.Reset(position);
-            state.Writes.Reset(position);
-            state.Members.Reset(position.Index, snapshot.Members);
-            state.Tell(new RaftOutput.MembersChanged(snapshot.Members));
-            state.Tell(new RaftOutput.InstallSnapshot(position, snapshot.Members));
-        }
-
+            Install(state, snapshot);
         state.Promise(from, new AppendAnswer(state.Term, state.Log.Commit), state.Log.Commit);
+    }
+
+    /// <summary>Takes a snapshot of the leader of an earlier term. The term, the vote and the leader stay.</summary>
+    /// <remarks>
+    /// Its last entry was committed before this term, so every later leader has it (Raft paper §5.4). If this log lacks
+    /// that entry, it shares none after it with such a leader. So the snapshot removes nothing that one has counted.
+    /// </remarks>
+    public static void OnLate(CoreState state, SnapshotReceived snapshot)
+    {
+        if (snapshot.Position.Index <= state.Log.Commit || state.Log.Has(snapshot.Position))
+            return;
+        RaftInvariantException.Require(state.Role != RaftRole.Leader, "A leader has all committed entries.");
+        Follow(state, state.Term, state.Leader);
+        state.Ballot.Clear(); // The members may change, and then old votes would count differently.
+        Install(state, snapshot);
+        if (state.Leader != 0)
+            state.Promise(state.Leader, new AppendAnswer(state.Term, state.Log.Commit), state.Log.Commit);
     }
 
     public static void On(CoreState state, TakeOver request)
@@ -101,6 +109,15 @@ internal static class Following
     {
         state.Log.CommitTo(index);
         state.Members.Settle(index);
+    }
+
+    private static void Install(CoreState state, SnapshotReceived snapshot)
+    {
+        state.Log.Reset(snapshot.Position);
+        state.Writes.Reset(snapshot.Position);
+        state.Members.Reset(snapshot.Position.Index, snapshot.Members);
+        state.Tell(new RaftOutput.MembersChanged(snapshot.Members));
+        state.Tell(new RaftOutput.InstallSnapshot(snapshot.Position, snapshot.Members));
     }
 
     private static void Hear(CoreState state, byte from)

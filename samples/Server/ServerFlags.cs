@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using Coordination.Ensemble;
 using Coordination.Transports.InMemory;
@@ -275,6 +276,11 @@ internal sealed class ServerFlags
                 return "--peer-secret-file names an empty file.";
             if (!TrySecure(replica))
                 return "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of use only together.";
+
+            // The replica refuses this too, but only after the filling, which may take minutes.
+            if (Stored.HasSource && replica is { PeerSecret: null, PeerTls: null }
+                && replica.Peers.Any(peer => peer.Id == replica.Replica && IsBeyondLoopback(peer.Address)))
+                return "--peers puts this replica on a network, which needs --peer-secret-file or --peer-tls-cert.";
         }
         else if ((_peerCertificate ?? _peerKey) is not null || _peerAuthorities is not null)
         {
@@ -300,6 +306,20 @@ internal sealed class ServerFlags
             return "--tls-port needs --tls-cert and --tls-key.";
         TlsServer = MakeTlsServer(port, new PemCertificate(_certificate, _key, _logger));
         return null;
+    }
+
+    private static bool IsBeyondLoopback(string address)
+    {
+        string host = address[..Math.Max(0, address.LastIndexOf(':'))].Trim('[', ']');
+        try
+        {
+            return host.Length > 0 && !IPAddress.IsLoopback(
+                IPAddress.TryParse(host, out IPAddress? ip) ? ip : Dns.GetHostAddresses(host)[0]);
+        }
+        catch (Exception error) when (error is SocketException or ArgumentException)
+        {
+            return false; // The replica reports a wrong name.
+        }
     }
 
     /// <summary>If the wrong bound of sessions is a default, names the flag that has made it wrong.</summary>

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Coordination.Samples.Server;
 using Coordination.Tests.Samples;
 using Coordination.Transports.Raft;
 using Microsoft.Extensions.Options;
@@ -76,6 +77,33 @@ public sealed class RepeatedRestorationTests : IDisposable
         Assert.Equal(2, run.ExitCode);
         Assert.Contains("--peers", Assert.Single(run.Errors.TrimEnd().Split('\n')), StringComparison.Ordinal);
         Assert.False(Directory.Exists(Data));
+    }
+
+    [Fact]
+    public async Task A_server_restores_nothing_if_it_lacks_a_peer_secret()
+    {
+        await SaveAsync();
+        string peers = $"1={IPAddress.Any}:{((IPEndPoint)_taken.LocalEndpoint).Port}";
+
+        SampleRun run = await SampleRun.OfAsync("Server", TestContext.Current.CancellationToken,
+            "--data", Data, "--restore", BackupFile, "--client-port", "0", "--peers", peers);
+
+        Assert.Equal(2, run.ExitCode);
+        string line = Assert.Single(run.Errors.TrimEnd().Split('\n'));
+        Assert.Contains("--peer-secret-file", line, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(Data));
+    }
+
+    [Theory, InlineData("127.0.0.1", false), InlineData("localhost", false), InlineData("0.0.0.0", true)]
+    public void The_flags_of_a_restoration_are_right_on_loopback_or_with_a_secret(string host, bool hasSecret)
+    {
+        File.WriteAllText(BackupFile, "any text");
+        string[] secret = hasSecret ? ["--peer-secret-file", BackupFile] : [];
+
+        ServerFlags.Parse(
+            ["--data", Data, "--restore", BackupFile, "--peers", $"1={host}:1", .. secret], out string? fault);
+
+        Assert.Null(fault);
     }
 
     [Fact]

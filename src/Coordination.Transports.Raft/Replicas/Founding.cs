@@ -37,6 +37,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     // The members of an existing cluster that this replica does not belong to yet. They are greeted too: a member may
     // not be in the options, and it can add only replicas that have greeted it.
     private volatile Membership? _members;
+    private volatile Membership? _joined; // Set while this replica stores the tree that its cluster begins with.
     private volatile bool _isOver;
 
     /// <param name="options">The options, which name the founders.</param>
@@ -92,7 +93,9 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     {
         if (message is not PeerMessage.Greeting greeting)
             return; // The others have a cluster already, and will repeat their messages.
-        if (greeting.Members.IsEmpty)
+        if (_joined is { } joined)
+            Answer(from, greeting, joined);
+        else if (greeting.Members.IsEmpty)
             Meet(from, greeting);
         else
             Learn(from, greeting);
@@ -123,7 +126,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
 
         if (_members is { } cluster)
             _requests?.Send(cluster);
-        if (_seeds.Count == 1 && _greetings == 0) // A restored tree takes long to store, and timers share this thread.
+        if (_seeds.Count == 1 && _greetings == 0) // Joining writes to the disk, and timers share this thread.
             _scheduler.PostApart(new ActionWorkItem(() => Meet(_own, _greeting)));
         if (++_greetings != GreetingsBeforeWarning)
             return;
@@ -164,6 +167,16 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
             _fail(new StorageException(StorageFault.Foreign,
                 $"Replica {other.ReplicaId} was started with other Peers than replica {_own.ReplicaId}, or with "
                 + $"another backup. All must have the same. Replica {_own.ReplicaId} has {DescribeSeeds()}."));
+    }
+
+    /// <summary>
+    /// Answers as a running member does. The last founder may have got no greeting of this one. It would otherwise
+    /// begin to store its tree only when another founder has finished.
+    /// </summary>
+    private void Answer(ReplicaIdentity other, PeerMessage.Greeting greeting, Membership members)
+    {
+        if (greeting.Members.IsEmpty && members.Has(other.ReplicaId, other.Incarnation))
+            _peers.Send(other.ReplicaId, new PeerMessage.Greeting(0, MembershipCodec.Encode(members), _greeting.Level));
     }
 
     private bool IsFounder(ReplicaIdentity replica) => _seeds.Any(seed => seed.Id == replica.ReplicaId);
@@ -224,7 +237,15 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
             _isOver = true;
         }
 
-        _found(cluster, members);
+        if (_tree is null)
+        {
+            _found(cluster, members);
+            return;
+        }
+
+        // A tree takes long to store. While a message is being handled, no other one is, and no replica can connect.
+        _joined = members;
+        _scheduler.PostApart(new ActionWorkItem(() => _found(cluster, members)));
     }
 
     private Member MemberOf(RaftPeer seed) => new(

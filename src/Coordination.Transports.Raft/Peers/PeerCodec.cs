@@ -83,6 +83,10 @@ internal static class PeerCodec
                 writer.Add(wanted.Position);
                 writer.Add(wanted.Offset);
                 break;
+            case PeerMessage.SnapshotNotice notice:
+                writer.Add(new LogPosition(notice.Index, Term: 0));
+                writer.Add((long)notice.Sender);
+                break;
             case PeerMessage.Ping ping:
                 writer.Add(ping.Term);
                 writer.Add(ping.SentAt);
@@ -162,7 +166,7 @@ internal static class PeerCodec
         PeerMessage.Commands => Kind.Commands,
         PeerMessage.Greeting => Kind.Greeting,
         PeerMessage.SnapshotPart => Kind.SnapshotPart,
-        PeerMessage.SnapshotWanted => Kind.SnapshotWanted,
+        PeerMessage.SnapshotWanted or PeerMessage.SnapshotNotice => Kind.SnapshotWanted,
         PeerMessage.Ping => Kind.Ping,
         PeerMessage.Pong => Kind.Pong,
         PeerMessage.Change => Kind.Change,
@@ -176,7 +180,7 @@ internal static class PeerCodec
         Kind.Greeting => new PeerMessage.Greeting((uint)reader.Int(), reader.Bytes(), reader.Byte()),
         Kind.SnapshotPart => new PeerMessage.SnapshotPart(
             reader.Long(), reader.Position(), reader.Long(), reader.Long(), reader.Bytes()),
-        Kind.SnapshotWanted => new PeerMessage.SnapshotWanted(reader.Position(), reader.Long()),
+        Kind.SnapshotWanted => ReadWanted(ref reader),
         Kind.Ping => new PeerMessage.Ping(
             reader.Long(), reader.Long(), reader.Byte(), Serves: reader.Byte() != 0),
         Kind.Pong => new PeerMessage.Pong(reader.Long(), reader.Long(), reader.Long()),
@@ -184,6 +188,18 @@ internal static class PeerCodec
         Kind.Digest => new PeerMessage.Digest(reader.Bytes()),
         _ => null,
     };
+
+    /// <summary>
+    /// A notice travels as a request for a snapshot of term 0, which never exists. An older version ignores that, but
+    /// would close the connection at an unknown kind.
+    /// </summary>
+    private static PeerMessage ReadWanted(ref MessageReader reader)
+    {
+        (LogPosition position, long offset) = (reader.Position(), reader.Long());
+        return position.Term == 0 && offset <= byte.MaxValue
+            ? new PeerMessage.SnapshotNotice(position.Index, (byte)offset)
+            : new PeerMessage.SnapshotWanted(position, offset);
+    }
 
     private static PeerMessage.Change? ReadChange(ref MessageReader reader)
     {

@@ -89,6 +89,11 @@ internal abstract record PeerMessage
     public sealed record SnapshotPart(
         long Term, LogPosition Position, long Offset, long Length, ReadOnlyMemory<byte> Bytes) : PeerMessage;
 
+    /// <summary>Says that a replica receives a snapshot: see <see cref="Replicas.SnapshotNotices"/>.</summary>
+    /// <param name="Index">The last entry in the snapshot.</param>
+    /// <param name="Sender">The replica that sends the snapshot; 0 while the transfer stands still.</param>
+    public sealed record SnapshotNotice(long Index, byte Sender) : PeerMessage;
+
     /// <summary>Asks for the next part of a snapshot.</summary>
     /// <param name="Position">The position of the snapshot.</param>
     /// <param name="Offset">

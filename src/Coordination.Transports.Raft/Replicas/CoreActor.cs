@@ -47,6 +47,7 @@ internal sealed class CoreActor(
     private readonly ForwardedCommands _forwarded = new();
     private readonly HandOver _handOver = new(core);
     private readonly CommitStall _stall = new(core);
+    private readonly SnapshotNotices _notices = new(core, parts, roster.Self.ReplicaId, time);
     private readonly Dictionary<long, object?> _syncs = [];
     private readonly List<long> _failedSyncs = [];
     private readonly byte _self = roster.Self.ReplicaId;
@@ -113,7 +114,7 @@ internal sealed class CoreActor(
             return; // Ticks have piled up while this thread stood still. No answer could come between them.
         if (input is RaftInput.PeerUnreachable lost)
             Lose(lost.Peer);
-        core.Step(input);
+        core.Step(input is RaftInput.SnapshotReady ready ? ready with { Awaited = _notices.Awaited } : input);
         if (input is RaftInput.Tick)
             Tick();
         else if (input is RaftInput.SnapshotReady)
@@ -123,6 +124,7 @@ internal sealed class CoreActor(
     private void Lose(byte peer)
     {
         levels.Forget(peer); // It may come back with an older version.
+        _notices.OnUnreachable(peer);
         parts.Sender.Offer(new SnapshotSenderMessage(peer, 0, null), SnapshotSender.MostWaitingLosses);
         if (peer == core.Leader)
             BeginAgain(); // The core forgets its leader here. It may soon hear the same one again.
@@ -141,6 +143,7 @@ internal sealed class CoreActor(
         changes.Tick(core, parts.Peers);
         parts.Applier.Post(ApplierMessage.Tick.Instance);
         parts.CheckTransfers();
+        _notices.Tick();
         if (_own.HasHandedOn && ++_ticksSinceCommit > Standing.PatienceTicks)
             BeginAgain();
         foreach (long number in _failedSyncs)
@@ -221,7 +224,11 @@ internal sealed class CoreActor(
             case PeerMessage.Digest digest when peer == _self && core.Leader != 0:
                 parts.Peers.Send(core.Leader, digest);
                 break;
+            case PeerMessage.SnapshotNotice notice:
+                _notices.OnNotice(peer, notice);
+                break;
             case PeerMessage.Ping ping:
+                _notices.OnPing(peer, ping);
                 levels.OnSaid(peer, ping.Level);
                 changes.Lost.OnHeard(peer);
                 if (exchanges.MayAnswer(core, peer, ping))
@@ -309,6 +316,9 @@ internal sealed class CoreActor(
             case RaftOutput.MembersChanged changed:
                 parts.Peers.Connect(changed.Members);
                 levels.Follow(core);
+                break;
+            case RaftOutput.SendSnapshot send when _notices.IsSentByAnother(send):
+                Post(new CoreMessage(new RaftInput.SnapshotSent(send.Peer))); // The core asks again after a heartbeat.
                 break;
             case RaftOutput.SendSnapshot send:
                 parts.Sender.Post(new SnapshotSenderMessage(send.Peer, send.Term, null, send.LogStart));

@@ -1,7 +1,7 @@
 namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
-/// The transfers that a leader may continue. Otherwise a large snapshot would never arrive over a link that breaks now
+/// The transfers that a sender may continue. Otherwise a large snapshot would never arrive over a link that breaks now
 /// and then. Their files stay open, as newer snapshots may replace them meanwhile.
 /// </summary>
 /// <param name="time">The clock.</param>

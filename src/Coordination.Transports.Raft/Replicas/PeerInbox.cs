@@ -92,7 +92,7 @@ internal sealed class PeerInbox(
             case PeerMessage.Change { Basis: not PeerMessage.Change.AnyVersion } when isFixed:
                 break; // This replica would refuse its own directory at its next start.
             case PeerMessage.Commands or PeerMessage.Ping or PeerMessage.Pong or PeerMessage.Change
-                or PeerMessage.Digest:
+                or PeerMessage.Digest or PeerMessage.SnapshotNotice:
                 parts.Core.Post(new CoreMessage(null, Heard: message, Peer: peer));
                 break;
             case PeerMessage.SnapshotPart part:

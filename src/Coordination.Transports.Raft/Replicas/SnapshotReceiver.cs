@@ -26,19 +26,20 @@ internal sealed partial class SnapshotReceiver(
     /// <summary>The parts of a transfer, of one that continues it, and of a new one.</summary>
     public const int MostWaitingParts = 3 * OutgoingSnapshot.MostUnconfirmedParts;
 
-    private const long NoTransfer = long.MinValue;
-
     private SnapshotFileWriter? _file;
     private LogPosition _position;
     private long _bytes;
     private byte _sender;
     private int _failures; // The number of transfers that have stopped since the last complete one.
     private RestoredTree? _checked; // The last complete snapshot, until it is taken.
-    private long _lastPartAt = NoTransfer;
+    private volatile IncomingSnapshot? _incoming;
+
+    /// <summary>The present transfer; null if there is none. Any thread may ask.</summary>
+    public IncomingSnapshot? Incoming => _incoming;
 
     /// <summary>Whether no part has come for so long that the leader will not continue. Any thread may ask.</summary>
-    public bool IsOverdue => Volatile.Read(ref _lastPartAt) is not NoTransfer and var last
-        && time.GetElapsedTime(last) > InterruptedSnapshots.Patience;
+    public bool IsOverdue =>
+        _incoming is { } incoming && time.GetElapsedTime(incoming.LastPartAt) > InterruptedSnapshots.Patience;
 
     /// <summary>
     /// Returns a snapshot that was loaded to check it, and forgets it. Returns null if the last one has another
@@ -101,7 +102,7 @@ internal sealed partial class SnapshotReceiver(
     {
         if (Volatile.Read(ref _checked) is { } whole && whole.Header.Position == part.Position)
         {
-            // A term that began during the check has made the core ignore it.
+            // The sender has repeated a part during the check.
             TellCore(peer, part, whole);
             parts.Peers.Send(peer, new PeerMessage.SnapshotWanted(part.Position, part.Length));
             return;
@@ -122,7 +123,8 @@ internal sealed partial class SnapshotReceiver(
         long wanted = part.Offset + part.Bytes.Length;
         if (wanted > _file.Length)
             _file.Write(part.Bytes.Span[(int)(_file.Length - part.Offset)..]);
-        Volatile.Write(ref _lastPartAt, time.GetTimestamp());
+        TimeSpan interval = _incoming is { } before ? time.GetElapsedTime(before.LastPartAt) : TimeSpan.Zero;
+        _incoming = new IncomingSnapshot(_position.Index, peer, time.GetTimestamp(), interval, wanted == part.Length);
         if (wanted == part.Length && !TryInstall(_file, peer, part))
             wanted = PeerMessage.SnapshotWanted.Refused;
         parts.Peers.Send(peer, new PeerMessage.SnapshotWanted(part.Position, wanted));
@@ -131,7 +133,7 @@ internal sealed partial class SnapshotReceiver(
 
     private bool TryInstall(SnapshotFileWriter file, byte peer, PeerMessage.SnapshotPart part)
     {
-        Volatile.Write(ref _checked, null); // A new term may have made the core ignore it. It would be a third tree.
+        Volatile.Write(ref _checked, null); // The core may not have needed it. It would be a third tree.
         RestoredTree? tree =
             RestoredTree.TryLoad(file.File, part.Position, files.Cluster, out string? fault, isOver: () => IsOver);
         if (tree is not null)
@@ -185,7 +187,7 @@ internal sealed partial class SnapshotReceiver(
     {
         using SnapshotFileWriter? file = _file;
         _file = null;
-        Volatile.Write(ref _lastPartAt, NoTransfer);
+        _incoming = null;
     }
 
     private void EndForGood()

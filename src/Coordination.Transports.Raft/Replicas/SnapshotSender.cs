@@ -65,6 +65,8 @@ internal sealed partial class SnapshotSender(
                 Continue(message.Peer, wanted);
             else if (message.Term > 0)
                 Begin(message.Peer, message.Term, message.LogStart);
+            else if (message.LogStart > 0)
+                ResumeAsFormerLeader(message.Peer, message.LogStart);
             else if (_sendings.TryGetValue(message.Peer, out OutgoingSnapshot? lost))
                 GiveUp(message.Peer, lost, "the connection broke", mayResume: true); // A part may be lost.
         }
@@ -112,6 +114,18 @@ internal sealed partial class SnapshotSender(
         }
 
         _requests = 0;
+        _sendings.Add(peer, sending);
+        _sizes.OnBegun(peer, sending);
+        Continue(peer, sending, 0);
+    }
+
+    private void ResumeAsFormerLeader(byte peer, long index)
+    {
+        if (_interrupted.Take(peer, index) is not { } kept)
+            return;
+
+        // The parts keep their term. With the present one, the receiver would take this replica for its leader.
+        OutgoingSnapshot sending = kept.Resume(kept.Term, kept.PartBytes);
         _sendings.Add(peer, sending);
         _sizes.OnBegun(peer, sending);
         Continue(peer, sending, 0);

@@ -3,8 +3,9 @@ using Coordination.Transports.Raft.Peers;
 namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
-/// A message to the <see cref="SnapshotSender"/>. With neither a term nor a request, the connection to the replica
-/// broke. The default value lets the sender end transfers that have stopped.
+/// A message to the <see cref="SnapshotSender"/>. With only a replica, the connection to it broke. With a replica and
+/// an index, that replica still waits for the snapshot that this one began as a leader. The default value
+/// lets the sender end transfers that have stopped.
 /// </summary>
 /// <param name="Peer">The replica that lacks entries.</param>
 /// <param name="Term">The term of the leader, to start a transfer; otherwise 0.</param>

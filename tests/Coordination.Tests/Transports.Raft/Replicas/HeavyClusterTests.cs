@@ -40,8 +40,6 @@ public sealed class HeavyClusterTests
             await world.PassAsync(random.Next(5_000));
         }
 
-        // Such a write is a fault too: it changes the leader, and each new leader begins its own snapshot.
-        writer.BlocksLinks = false;
         int before = writer.Version + 1; // That one may be on its way.
         await RequireAsync(world, () => IsWhole(world) && (writer.Version > before || writing.IsCompleted));
         writer.IsOver = true;
@@ -82,8 +80,6 @@ public sealed class HeavyClusterTests
 
         public int Version { get; private set; }
 
-        public bool BlocksLinks { get; set; } = true;
-
         public bool IsOver { get; set; }
 
         public async Task RunAsync()
@@ -92,7 +88,7 @@ public sealed class HeavyClusterTests
             while (!IsOver)
             {
                 int usualBytes = (int)world.Network.BytesPerSecond / 4 * PauseMs / 1_000;
-                byte[] data = new byte[random.Next(BlocksLinks && random.Chance(0.01) ? 1_000_000 : usualBytes)];
+                byte[] data = new byte[random.Next(random.Chance(0.01) ? 1_000_000 : usualBytes)];
                 try
                 {
                     Stat stat = await client.SetAsync("/z0", data);

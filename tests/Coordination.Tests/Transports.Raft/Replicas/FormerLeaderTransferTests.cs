@@ -1,0 +1,123 @@
+using Coordination.Testing;
+using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Peers;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>The leader changes while a member receives a snapshot, which takes three seconds.</summary>
+public sealed class FormerLeaderTransferTests
+{
+    private const int Part = 1 << 20;
+
+    /// <summary>With 60 writes, both other members take a newer snapshot in each term.</summary>
+    [Theory, InlineData(0), InlineData(60)]
+    public Task One_transfer_is_enough_although_no_term_lasts_that_long(int writesPerTerm) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation);
+
+        for (int term = 0; term < 8 && !world.HasGotSnapshot(away); term++)
+        {
+            await world.WriteAsync(writesPerTerm);
+            await ChangeLeaderAsync(world);
+        }
+
+        Assert.True(world.HasGotSnapshot(away));
+        await world.PassAsync(1_000);
+        await CheckCaughtUpAsync(world, away, transfers: 1);
+    });
+
+    [Fact]
+    public Task The_former_leader_continues_after_its_connection_broke() => Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation);
+        byte former = await ChangeLeaderAsync(world);
+
+        world.Network.Break(former, away);
+        await world.PassAsync(4_000);
+
+        await CheckCaughtUpAsync(world, away, transfers: 1);
+    });
+
+    /// <summary>The new leader has no majority without the member, so it must not wait long.</summary>
+    [Theory, InlineData(true, 1_000), InlineData(false, 3_000)]
+    public Task The_leader_sends_its_own_if_the_former_one_is_gone(bool isNoticed, int withinMs) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation);
+        byte former = world.Leader;
+
+        if (isNoticed)
+            await world.StopAsync(former);
+        else
+            world.CutOff(former);
+        await world.PassAsync(withinMs);
+
+        Assert.Equal(2, CountTransfers(world, away));
+        await world.PassAsync(5_000);
+        await CheckCaughtUpAsync(world, away, transfers: 2);
+    });
+
+    [Fact]
+    public Task A_leader_that_lacks_the_later_entries_sends_its_own_at_once() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation, reachesOnlyLeader: true);
+        await world.WriteAsync(120);
+        world.Network.Heal();
+        await world.PassAsync(300);
+
+        await ChangeLeaderAsync(world);
+
+        Assert.False(world.HasGotSnapshot(away));
+        Assert.Contains(world.LogOf(world.Leader).Lines, line => line.Id == EventIds.SendsSnapshot);
+        await world.PassAsync(5_000);
+        await CheckCaughtUpAsync(world, away, transfers: 2);
+    });
+
+    private static int CountTransfers(MemberWorld world, byte away) =>
+        world.LogOf(away).Lines.Count(line => line.Id == EventIds.ReceivesSnapshot);
+
+    private static async Task CheckCaughtUpAsync(MemberWorld world, byte away, int transfers)
+    {
+        Assert.Equal(transfers, CountTransfers(world, away));
+        Assert.Equal("follower", world.Replicas[away].Ensemble.Mode);
+        Assert.Equal(world.Replicas[world.Leader].Ensemble.Digest, world.Replicas[away].Ensemble.Digest);
+        await world.StopAllAsync();
+    }
+
+    /// <summary>Returns the former leader.</summary>
+    private static async Task<byte> ChangeLeaderAsync(MemberWorld world)
+    {
+        byte former = world.Leader;
+        await world.Replicas[former].HandOverAsync();
+        await world.PassAsync(600);
+        Assert.NotEqual(former, world.Leader);
+        return former;
+    }
+
+    /// <summary>Returns when two parts have arrived.</summary>
+    private static async Task<(MemberWorld World, byte Away)> BeginAsync(
+        Simulation simulation, bool reachesOnlyLeader = false)
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte away = (byte)((world.Leader % 3) + 1);
+        byte third = (byte)((away % 3) + 1);
+        await world.StopAsync(away);
+        await using CoordinationClient client = await world.ConnectAsync("filler", world.Leader);
+        for (int i = 0; i < 110 || world.SnapshotsOf(world.Leader)[0].Index < world.SnapshotsOf(third)[0].Index; i++)
+            await client.CreateAsync($"/z{i}", new byte[i < 12 ? 1_000_000 : 0]);
+
+        bool hasBegun = false;
+        world.Network.BytesPerSecond = 4 * Part;
+        world.Network.Sent = (_, _, message) => hasBegun |= message is PeerMessage.SnapshotWanted { Offset: 2 * Part };
+        if (reachesOnlyLeader)
+            world.Network.Cut(away, third);
+        world.Start(away, 1, 2, 3);
+        for (int i = 0; i < 500 && !hasBegun; i++)
+            await world.PassAsync(10);
+        Assert.True(hasBegun);
+        return (world, away);
+    }
+}

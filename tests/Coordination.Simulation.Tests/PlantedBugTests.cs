@@ -83,7 +83,7 @@ public sealed class PlantedBugTests(ITestOutputHelper output)
             return Testing.Simulation.SweepAsync(seeds, recipe, first, Hunt(new SimulationOptions()));
         if (place == "log")
             return Testing.Simulation.SweepAsync(seeds, World.RunAboveLateLogAsync, first, Hunt(World.Options));
-        if (bug == PlantedBugs.ForgetsPatience)
+        if (bug is PlantedBugs.ForgetsPatience or PlantedBugs.ServesUnproven)
             return Testing.Simulation.SweepAsync(seeds, ShortSessionWorld.RunAsync, first, Hunt(World.Options));
         if (place == "replicas")
             return Testing.Simulation.SweepAsync(seeds, World.RunAboveClusterAsync, first, Hunt(World.Options));

@@ -75,10 +75,11 @@ internal static class Replicator
 
         // The log between two snapshots grows with the state, so the limit must grow with it too.
         long mostBytes = Math.Max(state.Config.MostBytesKeptForMembers, 2 * snapshot.Bytes);
+        if (state.Log.BytesBetween(needed, index) > mostBytes)
+            needed = index;
         if (snapshot.Awaited is { } awaited && awaited < needed && state.Log.BytesBetween(awaited, index) <= mostBytes)
             needed = awaited;
-        bool hasRoom = state.Log.BytesBetween(needed, index) <= mostBytes;
-        state.Log.Compact(hasRoom ? needed : index);
+        state.Log.Compact(needed);
     }
 
     private static long FindNeeded(LeaderState leading, long index)

@@ -17,11 +17,16 @@ internal sealed class CommitStall(RaftCore core)
     private long _commit;
     private long _ticks;
 
-    public bool IsLong => _ticks >= LongTicks && core.Commit == _commit;
+    public bool IsLong => HasLasted(LongTicks);
+
+    /// <summary>Whether it has lasted for 2 s, by default. Clients that write will soon leave their server.</summary>
+    public bool EndangersSessions => HasLasted(2 * Standing.PatienceTicks);
 
     public void Tick()
     {
         _ticks = core.Commit == _commit && core.Commit < core.LastIndex ? _ticks + 1 : 0;
         _commit = core.Commit;
     }
+
+    private bool HasLasted(int ticks) => _ticks >= ticks && core.Commit == _commit;
 }

@@ -317,11 +317,11 @@ internal sealed class CoreActor(
                 parts.Peers.Connect(changed.Members);
                 levels.Follow(core);
                 break;
-            case RaftOutput.SendSnapshot send when _notices.IsSentByAnother(send):
+            case RaftOutput.SendSnapshot send when !_stall.EndangersSessions && _notices.IsSentByAnother(send):
                 Post(new CoreMessage(new RaftInput.SnapshotSent(send.Peer))); // The core asks again after a heartbeat.
                 break;
-            case RaftOutput.SendSnapshot send:
-                parts.Sender.Post(new SnapshotSenderMessage(send.Peer, send.Term, null, send.LogStart));
+            case RaftOutput.SendSnapshot send when send.Term == core.Term: // The commit index must be of that term.
+                parts.Sender.Post(new SnapshotSenderMessage(send.Peer, send.Term, null, send.LogStart, core.Commit));
                 break;
         }
     }

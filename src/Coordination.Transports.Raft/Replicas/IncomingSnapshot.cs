@@ -8,7 +8,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="IsComplete">Whether all parts have come, and the snapshot is being checked.</param>
 internal sealed record IncomingSnapshot(long Index, byte Sender, long LastPartAt, TimeSpan Interval, bool IsComplete)
 {
-    // If the sender has vanished, a new leader loses this time, and may have no majority meanwhile.
+    // If the sender has vanished, the receiver loses this time.
     private const double LeastPatienceSeconds = 2;
     private const double MostPatienceSeconds = 30;
     private const int PatienceIntervals = 3;

@@ -23,7 +23,7 @@ internal static class SnapshotCheck
     }
 
     /// <summary>Checks the checksums and the end of a snapshot, if it exists.</summary>
-    public static void RequireWhole(SnapshotFiles files, LogPosition position)
+    private static void RequireWhole(SnapshotFiles files, LogPosition position)
     {
         using IStorageFile? file = files.Open(position);
         if (file is not null && FindFault(file) is { } fault)

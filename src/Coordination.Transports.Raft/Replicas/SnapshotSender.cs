@@ -64,7 +64,7 @@ internal sealed partial class SnapshotSender(
             if (message.Wanted is { } wanted)
                 Continue(message.Peer, wanted);
             else if (message.Term > 0)
-                Begin(message.Peer, message.Term, message.LogStart);
+                Begin(message.Peer, message.Term, message.LogStart, message.Commit);
             else if (message.LogStart > 0)
                 ResumeAsFormerLeader(message.Peer, message.LogStart);
             else if (_sendings.TryGetValue(message.Peer, out OutgoingSnapshot? lost))
@@ -94,7 +94,7 @@ internal sealed partial class SnapshotSender(
             sending.File.Dispose();
     }
 
-    private void Begin(byte peer, long term, long logStart)
+    private void Begin(byte peer, long term, long logStart, long commit)
     {
         if (_sendings.Remove(peer, out OutgoingSnapshot? old))
         {
@@ -107,7 +107,7 @@ internal sealed partial class SnapshotSender(
             Log.Outdated(logger, peer, last.Index, logStart);
 
         OutgoingSnapshot? resumed = _interrupted.Take(peer, logStart)?.Resume(term, _sizes.For(peer, term));
-        if ((resumed ?? TryOpenNewest(peer, term, logStart)) is not { } sending)
+        if ((resumed ?? TryOpenNewest(peer, term, logStart, commit)) is not { } sending)
         {
             parts.Core.Post(new CoreMessage(new RaftInput.SnapshotSent(peer)));
             return;
@@ -131,11 +131,12 @@ internal sealed partial class SnapshotSender(
         Continue(peer, sending, 0);
     }
 
-    private OutgoingSnapshot? TryOpenNewest(byte peer, long term, long logStart)
+    private OutgoingSnapshot? TryOpenNewest(byte peer, long term, long logStart, long commit)
     {
         try
         {
-            OutgoingSnapshot? newest = files.List().Where(position => position.Index >= logStart)
+            OutgoingSnapshot? newest = files.List()
+                .Where(position => position.Index >= logStart && position.Index <= commit)
                 .Select(position => TryOpen(peer, term, position)).FirstOrDefault(found => found is not null);
             if (newest is null && time.GetElapsedTime(_requestedAt) >= Patience * (1 << _requests))
                 RequestSnapshot(); // One was missed, or the start has gone past it. Without writes none becomes due.

@@ -11,5 +11,9 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="Term">The term of the leader, to start a transfer; otherwise 0.</param>
 /// <param name="Wanted">The request for the next part; null if there is none.</param>
 /// <param name="LogStart">The least index of a snapshot with which a transfer may start.</param>
+/// <param name="Commit">
+/// The greatest such index. After a hang, the sender may find a snapshot that was committed in a later term. Leaders of
+/// the terms between may lack its entries, and would count the receiver for their own.
+/// </param>
 internal readonly record struct SnapshotSenderMessage(
-    byte Peer, long Term, PeerMessage.SnapshotWanted? Wanted, long LogStart = 0);
+    byte Peer, long Term, PeerMessage.SnapshotWanted? Wanted, long LogStart = 0, long Commit = 0);

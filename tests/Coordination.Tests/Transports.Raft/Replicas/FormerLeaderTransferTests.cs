@@ -1,6 +1,10 @@
+using Coordination.Raft;
 using Coordination.Testing;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Peers;
+using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Storage;
+using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -73,6 +77,50 @@ public sealed class FormerLeaderTransferTests
         Assert.Contains(world.LogOf(world.Leader).Lines, line => line.Id == EventIds.SendsSnapshot);
         await world.PassAsync(5_000);
         await CheckCaughtUpAsync(world, away, transfers: 2);
+    });
+
+    [Fact]
+    public Task A_leader_that_cannot_commit_does_not_wait_for_a_slow_former_one() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation);
+        byte former = await ChangeLeaderAsync(world);
+        byte leader = world.Leader;
+        await using CoordinationClient client = await world.ConnectAsync("writer", leader);
+        world.Network.Sent = (from, _, _) => world.Network.BytesPerSecond = from == former ? 0.6 * Part : 0;
+        world.Network.Cut(leader, former);
+        world.Network.Cut(former, leader);
+
+        Task written = client.CreateAsync("/late").AsTask();
+        await world.PassAsync(3_000);
+
+        Assert.True(written.IsCompletedSuccessfully);
+        await client.DisposeAsync();
+        await world.PassAsync(200);
+        await CheckCaughtUpAsync(world, away, transfers: 2);
+    });
+
+    [Fact]
+    public Task A_sender_that_runs_late_takes_no_snapshot_that_was_committed_since() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        const byte Stranger = 7;
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await world.WriteAsync(150);
+        await world.StopAllAsync();
+        IReadOnlyList<LogPosition> newestFirst = world.SnapshotsOf(1);
+        var sent = new List<LogPosition>();
+        world.Network.Sent = (_, _, message) => sent.Add(Assert.IsType<PeerMessage.SnapshotPart>(message).Position);
+        var sender = new SnapshotSender(
+            new SnapshotFiles(world.DiskOf(1)), new ReplicaParts { Peers = world.Network.Connect(Stranger) },
+            simulation.TimeProvider, world.LogOf(1), WorkScheduler.For(simulation.TimeProvider),
+            failure => Assert.Fail(failure.Message));
+
+        sender.Post(new SnapshotSenderMessage(2, Term: 2, null, LogStart: 1, Commit: newestFirst[0].Index - 1));
+        await world.PassAsync(100);
+
+        Assert.Equal([newestFirst[1]], sent);
     });
 
     private static int CountTransfers(MemberWorld world, byte away) =>

@@ -72,7 +72,7 @@ public sealed class ContainerRuns
     /// <summary>
     /// Takes a request back, and waits until the host has removed the container. If the host has no runner, the call
     /// does not wait: the next runner of the host removes the container. If the deletion has to be repeated, as after a
-    /// lost answer, a request that was written in the meantime stays.
+    /// lost answer, the call looks first, and leaves a request that was written since.
     /// </summary>
     /// <param name="host">The name of the host.</param>
     /// <param name="name">The name of the container.</param>

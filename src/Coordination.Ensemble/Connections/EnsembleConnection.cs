@@ -72,6 +72,9 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
     /// <inheritdoc cref="IPacedSink.MostWaitingBytes" />
     public int MostWaitingBytes => _delivery.MostWaitingBytes;
 
+    /// <summary>Whether the last write that was examined may have fired a watch of this connection.</summary>
+    public bool WatchesOwnWrites { get; private set; }
+
     /// <summary>Whether an item was dropped, because too many were waiting.</summary>
     public bool IsOverrun { get; set; }
 
@@ -141,8 +144,12 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
         where R : Response
     {
         answer = default;
-        if (RequestKind.NeedsLog<T>() && WatchedPathCount > 0 && new OwnEvents(this).MayFire(request))
-            return false;
+        if (RequestKind.NeedsLog<T>())
+        {
+            WatchesOwnWrites = WatchedPathCount > 0 && new OwnEvents(this).MayFire(request);
+            if (WatchesOwnWrites)
+                return false;
+        }
 
         // A refusal with a reason takes the other path, as a typed answer has no room for the reason. What the tree
         // would refuse must not reach it here, or it would be ordered twice.

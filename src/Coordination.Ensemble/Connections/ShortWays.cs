@@ -31,7 +31,9 @@ internal readonly struct ShortWays(EnsembleConnection connection)
         lock (State.Gate)
         {
             using CommandClock.Held held = log.Clock.Hold();
-            if (State.OrdersAtOnce && connection.AnswersAtOnce())
+
+            // After one watched write the next is likely watched too, and would be decoded and examined twice.
+            if (State.OrdersAtOnce && !connection.WatchesOwnWrites && connection.AnswersAtOnce())
             {
                 while (taken < IPlainWrites.MostAtOnce && writes.TryExecute())
                     taken++;

@@ -2,7 +2,7 @@ using BenchmarkDotNet.Running;
 using Coordination.Benchmarks;
 using Coordination.Benchmarks.Crush;
 
-// Without arguments BenchmarkDotNet asks what to run. "quick" runs every subject in two minutes, "memory" weighs the
+// Without arguments BenchmarkDotNet asks what to run. "quick" runs every subject in three minutes, "memory" weighs the
 // heap, "crush" places beside Ceph's crushtool.
 switch (args)
 {

@@ -4,7 +4,7 @@ using Coordination.Recipes.Naming;
 
 namespace Coordination.Benchmarks;
 
-/// <summary>Runs every subject once, by stopwatch. It takes about two minutes, and is accurate to a tenth.</summary>
+/// <summary>Runs every subject once, by stopwatch. It takes about three minutes.</summary>
 internal static class QuickRun
 {
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(1.5);

@@ -15,18 +15,27 @@ namespace Coordination.Work;
 /// <param name="longestIdle">The time without an item after which a thread ends.</param>
 internal sealed class SpareThreads(TimeSpan longestIdle)
 {
+    private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(100);
+
     private readonly Lock _gate = new();
     private readonly Queue<IThreadPoolWorkItem> _waiting = [];
     private readonly List<AutoResetEvent> _idle = [];
     private int _threads;
     private int _woken; // The threads that are not idle any more, and have not looked for an item yet.
     private bool _isStarting;
+    private ITimer? _retry;
 
     /// <summary>
     /// The most threads; null for no limit. With a limit, items wait for each other. So none may block, and each
     /// thread is a <see cref="SharedThread"/>.
     /// </summary>
     public int? Most { get; init; }
+
+    /// <summary>Starts a thread. A test lets it fail.</summary>
+    public Action<Thread> Start { get; init; } = static thread => thread.UnsafeStart();
+
+    /// <summary>Whether the thread pool has a thread. A test says no.</summary>
+    public Func<bool> PoolHasThread { get; init; } = static () => ThreadPool.ThreadCount > 0;
 
     public void Post(IThreadPoolWorkItem item)
     {
@@ -62,17 +71,36 @@ internal sealed class SpareThreads(TimeSpan longestIdle)
         try
         {
             _isStarting = true;
-            new Thread(Run) { IsBackground = true, Name = "Coordination, spare" }.UnsafeStart();
+            Start(new Thread(Run) { IsBackground = true, Name = "Coordination, spare" });
             _threads++;
         }
         catch (OutOfMemoryException)
         {
-            // The system allows no more threads. One of the existing threads takes the items. If there is none, the
-            // pool does.
+            // The system allows no more threads, or the process has no free handle. Existing threads take the items.
             _isStarting = false;
-            while (_threads == 0 && _waiting.TryDequeue(out IThreadPoolWorkItem? item))
-                ThreadPool.UnsafeQueueUserWorkItem(item, preferLocal: false);
+            if (_threads == 0)
+                DoWithoutThread();
         }
+    }
+
+    // The caller holds the lock. An empty pool could not start a thread either, and that would end the process.
+    private void DoWithoutThread()
+    {
+        if (PoolHasThread())
+        {
+            while (_waiting.TryDequeue(out IThreadPoolWorkItem? item))
+                ThreadPool.UnsafeQueueUserWorkItem(item, preferLocal: false);
+            return;
+        }
+
+        _retry?.Dispose();
+        _retry = TimeProvider.System.CreateOwnTimer(_ => Retry(), null, RetryPause, Timeout.InfiniteTimeSpan);
+    }
+
+    private void Retry()
+    {
+        lock (_gate)
+            StartIfNeeded();
     }
 
     private void Run()

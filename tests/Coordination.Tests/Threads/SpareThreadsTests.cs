@@ -7,6 +7,22 @@ public sealed class SpareThreadsTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task Without_a_new_thread_an_item_goes_to_the_pool_only_if_that_has_one(bool poolHasThread)
+    {
+        int refusals = 2;
+        var threads = new SpareThreads(TimeSpan.Zero)
+        {
+            Start = thread => (refusals-- > 0 ? throw new InsufficientMemoryException() : thread).Start(),
+            PoolHasThread = () => poolHasThread,
+        };
+        var ranOnPool = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        threads.Post(new ActionWorkItem(() => ranOnPool.SetResult(Thread.CurrentThread.IsThreadPoolThread)));
+
+        Assert.Equal(poolHasThread, await ranOnPool.Task);
+    }
+
     [Fact]
     public void No_item_waits_for_another()
     {

@@ -41,8 +41,8 @@ internal static class KernelSettings
     }
 
     /// <summary>
-    /// Returns the sysctl that lets an interface accept IPv4 packets whose source is an address of this host; null if
-    /// it accepts them already.
+    /// Returns the sysctl that lets an interface accept IPv4 packets from this host's own addresses; null if it accepts
+    /// them already.
     /// </summary>
     public static string? FindSettingForLocalSources(string name)
     {

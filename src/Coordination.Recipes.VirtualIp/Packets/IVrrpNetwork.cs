@@ -38,8 +38,8 @@ internal interface IVrrpNetwork : IDisposable
     void Rejoin();
 
     /// <summary>
-    /// Returns the kernel setting that must be switched on to receive IPv4 packets whose source is an address of this
-    /// host; null if they arrive already.
+    /// Returns the kernel setting that must be switched on to receive IPv4 packets from this host's own addresses;
+    /// null if they arrive already.
     /// </summary>
     string? FindSettingForLocalSources();
 }

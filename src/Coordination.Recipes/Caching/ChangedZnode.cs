@@ -86,7 +86,7 @@ internal sealed class ChangedZnode(ZPath path)
         State = IsKnown ? _readings[shown].Znode : null;
     }
 
-    // A backlog is played again after each answer, so playing allocates nothing.
+    // A backlog may be played many times, so playing allocates nothing.
     private int FindReading(in Event change)
     {
         for (int i = 0; i < _readings.Count; i++)

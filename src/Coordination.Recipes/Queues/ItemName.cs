@@ -63,7 +63,7 @@ internal readonly record struct ItemName(int Priority, long Number, long DueMs)
         return at == text.Length;
     }
 
-    // Reads a dot and a number. Each take reads all names, and Split with long.TryParse took most of its time.
+    // Reads a dot and a number. It allocates nothing, as it runs for every name of a listing.
     private static bool TryReadNumber(string text, ref int at, out long number)
     {
         number = 0;

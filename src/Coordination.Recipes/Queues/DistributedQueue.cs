@@ -45,6 +45,7 @@ public sealed class DistributedQueue
     private readonly ILogger _logger;
     private readonly QueueWait _waits;
     private volatile bool _isMade;
+    private Backlog? _backlog;
 
     internal DistributedQueue(ICoordinationClient client, ZPath path, QueueOptions options)
     {
@@ -276,7 +277,10 @@ public sealed class DistributedQueue
 
     private async ValueTask<QueueItem?> TakeAsync(bool waits, CancellationToken cancellationToken)
     {
-        var rule = new TakeRule(_line, _takers, _options, passesOthers: !waits, _logger);
+        var rule = new TakeRule(_line, _takers, _options, passesOthers: !waits, _logger)
+        {
+            Backlog = Interlocked.Exchange(ref _backlog, null),
+        };
         Contender? place = null;
         try
         {
@@ -294,6 +298,7 @@ public sealed class DistributedQueue
             return null;
         if (place.MayHaveTwin)
             _line.Abandon(place);
+        Volatile.Write(ref _backlog, rule.Backlog);
         return new QueueItem(_client, _counter, claim, _logger);
     }
 

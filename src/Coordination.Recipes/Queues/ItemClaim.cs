@@ -40,6 +40,9 @@ internal sealed class ItemClaim(ICoordinationClient client, ZPath queue, ItemNam
     /// <summary>Whether the tree may have a part of the attempt though the item was not taken.</summary>
     public bool IsUnfinished { get; private set; }
 
+    /// <summary>Whether this attempt is known to have deleted the item's znode.</summary>
+    public bool IsRemoved { get; private set; }
+
     /// <summary>The znode that shows that a client has the item in hand.</summary>
     public ZPath Held => queue / name.Held;
 
@@ -91,9 +94,14 @@ internal sealed class ItemClaim(ICoordinationClient client, ZPath queue, ItemNam
     /// <param name="counter">The queue's counter.</param>
     /// <param name="addSuccessor">Adds what takes the item's place to the transaction; null for nothing.</param>
     /// <param name="cancellationToken">Stops the waiting.</param>
-    public ValueTask<bool> RemoveAsync(
-        AtomicCounter counter, Action<ICoordinationTransaction>? addSuccessor, CancellationToken cancellationToken) =>
-        new ItemCompletion(client, counter, Path, Held, Mark, addSuccessor).RunAsync(cancellationToken);
+    public async ValueTask<bool> RemoveAsync(
+        AtomicCounter counter, Action<ICoordinationTransaction>? addSuccessor, CancellationToken cancellationToken)
+    {
+        bool isRemoved = await new ItemCompletion(client, counter, Path, Held, Mark, addSuccessor)
+            .RunAsync(cancellationToken).ConfigureAwait(false);
+        IsRemoved |= isRemoved;
+        return isRemoved;
+    }
 
     /// <summary>Gives the item back if this attempt still has it; waits no longer than the session stands.</summary>
     public async ValueTask ReleaseAsync()

@@ -11,7 +11,7 @@ public sealed class QueueOptions
 
     /// <summary>
     /// The most items that the queue may have at a time, including those in hand and those put aside: from 1 to
-    /// <see cref="MostCapacity"/>, 1,000 by default. A client that takes an item reads the names of all.
+    /// <see cref="MostCapacity"/>, 1,000 by default. A client that takes an item usually reads the names of all.
     /// </summary>
     public int Capacity { get; set; } = 1_000;
 

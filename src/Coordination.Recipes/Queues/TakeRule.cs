@@ -25,12 +25,17 @@ internal sealed partial class TakeRule(
     /// <summary>The item that was taken for the place that was granted.</summary>
     public ItemClaim? Taken { get; private set; }
 
+    /// <summary>The listing that the previous take has left, and afterwards the one for the next; or null.</summary>
+    public Backlog? Backlog { get; set; }
+
     public bool GrantsPlace => false;
 
     public async ValueTask<Turn?> LookAsync(
         Contender mine, WatchSet watches, CancellationToken cancellationToken)
     {
         GiveUp(except: mine);
+        if (await TakeFromBacklogAsync(mine, cancellationToken).ConfigureAwait(false))
+            return Turn.Granted;
         if (_open.Count > 0) // The replica that serves now may not have applied yet what another one committed.
             await line.Client.SyncAsync(line.Parent, options: null, cancellationToken).ConfigureAwait(false);
         if (await line.ChildrenAsync(mine, cancellationToken).ConfigureAwait(false) is not { } all)
@@ -51,8 +56,13 @@ internal sealed partial class TakeRule(
             if (!passesOthers
                 && await head.HoldsBackAsync(children, mine, watches, cancellationToken).ConfigureAwait(false))
                 return Turn.Waits;
-            if (await TakeAsync(item, mine, cancellationToken).ConfigureAwait(false))
+            if (await ReadAsync(item, cancellationToken).ConfigureAwait(false) is { } found
+                && await TakeAsync(item, found, mine, cancellationToken).ConfigureAwait(false) is { } claim)
+            {
+                Backlog = new Backlog(all, claim);
                 return Turn.Granted;
+            }
+
             head.Miss(mine);
             return null;
         }
@@ -88,19 +98,34 @@ internal sealed partial class TakeRule(
 
     private long NowMs => line.Client.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds();
 
-    private async ValueTask<bool> TakeAsync(ItemName name, Contender mine, CancellationToken cancellationToken)
+    private async ValueTask<bool> TakeFromBacklogAsync(Contender mine, CancellationToken cancellationToken)
     {
-        ZNode? item = await line.Client.TryGetAsync(line.Parent / name.Item, options: null, cancellationToken)
-            .ConfigureAwait(false);
-        if (item is not { } found)
+        Backlog? backlog = Backlog;
+        Backlog = null; // It tells nothing of the time after the entry, so it serves the first look only.
+        if (mine.MayHaveTwin || backlog?.Next(mine, NowMs) is not { } item)
             return false;
+        if (await ReadAsync(item, cancellationToken).ConfigureAwait(false) is not { } found
+            || !backlog.WasListed(found)
+            || await TakeAsync(item, found, mine, cancellationToken).ConfigureAwait(false) is not { } claim)
+            return false;
+        backlog.Last = claim;
+        Backlog = backlog;
+        return true;
+    }
+
+    private ValueTask<ZNode?> ReadAsync(ItemName name, CancellationToken cancellationToken) =>
+        line.Client.TryGetAsync(line.Parent / name.Item, options: null, cancellationToken);
+
+    private async ValueTask<ItemClaim?> TakeAsync(
+        ItemName name, ZNode found, Contender mine, CancellationToken cancellationToken)
+    {
         var claim = new ItemClaim(line.Client, line.Parent, name, mine, found);
         if (claim.Version > options.MostAttempts)
         {
             if (await PutAsideItems.TryAddAsync(line.Client, line.Parent, name, found, cancellationToken)
                 .ConfigureAwait(false))
                 Log.PutAside(logger, claim.Path, found.Stat.Version);
-            return false;
+            return null;
         }
 
         // The claim is open until there is an answer, whatever ends the waiting for it.
@@ -111,12 +136,12 @@ internal sealed partial class TakeRule(
             Taken = isTaken ? claim : null;
             if (!isTaken && !claim.IsUnfinished)
                 _open.Remove(claim);
-            return isTaken;
+            return Taken;
         }
         catch (OutcomeUnknownException unknown)
         {
             await PassingRefusal.PassFailureAsync(line.Client, unknown, cancellationToken).ConfigureAwait(false);
-            return false;
+            return null;
         }
     }
 

@@ -1,0 +1,146 @@
+using Coordination.Recipes.Queues;
+using Coordination.Tests.Client;
+using Coordination.Tests.Client.Scripted;
+
+namespace Coordination.Tests.Recipes.Queues;
+
+/// <summary>A worker that saves listings gets the same items as one that lists the queue each time.</summary>
+public sealed class BacklogTests
+{
+    private static readonly ZPath Path = "/queues/a";
+
+    private readonly InMemoryClient _world = new();
+    private readonly CountingTransport _counts;
+    private readonly CoordinationClient _other;
+    private readonly DistributedQueue _queue;
+
+    public BacklogTests()
+    {
+        _counts = new CountingTransport(_world.Ensemble.Transport);
+        _queue = _world.ConnectOver(_counts).Queue(Path);
+        _other = _world.Connect();
+        _world.Finish(_queue.PutManyAsync([new byte[] { 1 }, new byte[] { 2 }, new byte[] { 3 }]));
+    }
+
+    [Fact]
+    public void A_single_worker_drains_a_queue_with_one_listing()
+    {
+        const int count = 200;
+        for (byte i = 4; i <= count; i++)
+            Put(i);
+        int before = _counts.Requests;
+
+        int[] done = [.. Enumerable.Range(0, count).Select(_ => Work())];
+
+        Assert.Equal(Enumerable.Range(1, count), done);
+        Assert.Equal((1, (4 * count) + 1), (_counts.Lists, _counts.Requests - before));
+        Assert.Null(_world.Finish(_queue.TryTakeAsync()));
+    }
+
+    [Fact]
+    public void Priorities_order_the_backlog()
+    {
+        Put(4, priority: -1);
+        Put(5, priority: -2);
+
+        Assert.Equal((5, 4, 1), (Work(), Work(), Work()));
+    }
+
+    [Fact]
+    public void An_urgent_item_that_is_put_meanwhile_is_the_next()
+    {
+        Work();
+        Put(4, priority: -1);
+
+        Assert.Equal(4, Work());
+    }
+
+    [Fact]
+    public void An_item_that_becomes_due_takes_its_place()
+    {
+        Put(4, priority: -1, delayMs: 100);
+        Assert.Equal((1, 2), (Work(), Work()));
+
+        _world.Clock.PassMs(100);
+
+        Assert.Equal(4, Work());
+    }
+
+    [Fact]
+    public void An_item_that_the_worker_gives_back_is_the_next()
+    {
+        _world.Finish(_world.Finish(_queue.TakeAsync()).DisposeAsync());
+
+        Assert.Equal(1, Work());
+    }
+
+    [Fact]
+    public void An_item_that_is_retried_at_once_is_the_next()
+    {
+        _world.Finish(_world.Finish(_queue.TakeAsync()).RetryAfterAsync(TimeSpan.Zero));
+
+        Assert.Equal(1, Work());
+    }
+
+    [Fact]
+    public void An_item_that_another_worker_gives_back_is_the_next()
+    {
+        Put(4);
+        QueueItem held = _world.Finish(_other.Queue(Path).TakeAsync());
+        Assert.Equal((2, 3), (Work(), Work()));
+
+        _world.Finish(held.DisposeAsync());
+
+        Assert.Equal(1, Work());
+    }
+
+    [Fact]
+    public void A_slow_worker_that_stands_in_line_is_not_passed()
+    {
+        ZPath slow = _world.Finish(_other.CreateAsync(Path / TakeRule.Label, default, CreateMode.EphemeralSequential));
+        Work();
+        _world.Finish(_other.SetAsync(slow, ReadOnlyMemory<byte>.Empty));
+
+        Task<QueueItem> next = _queue.TakeAsync().AsTask();
+        _world.Clock.RunPosted();
+
+        Assert.False(next.IsCompleted);
+    }
+
+    [Fact]
+    public void An_item_that_a_person_deletes_is_skipped()
+    {
+        Work();
+        _world.Finish(_other.DeleteAsync(Path / Names()[0]));
+
+        Assert.Equal(3, Work());
+    }
+
+    [Fact]
+    public void A_queue_that_is_made_anew_with_the_same_names_is_listed()
+    {
+        Work();
+        string[] names = Names();
+        _world.Finish(_other.DeleteRecursiveAsync(Path));
+
+        // Five znodes were created in the old queue too, so the next sequence number is the same.
+        for (byte i = 4; i <= 6; i++)
+            Put(i, priority: -1);
+        foreach (string name in names)
+            _world.Finish(_other.CreateAsync(Path / name, new byte[] { 0 }));
+
+        Assert.Equal(4, Work());
+    }
+
+    private string[] Names() => [.. _world.Finish(_other.GetChildrenAsync(Path)).Names.Order(StringComparer.Ordinal)];
+
+    private void Put(byte value, int priority = 0, int delayMs = 0) => _world.Finish(_other.Queue(Path).PutAsync(
+        new[] { value }, new PutOptions { Priority = priority, Delay = TimeSpan.FromMilliseconds(delayMs) }));
+
+    private int Work()
+    {
+        QueueItem item = _world.Finish(_queue.TakeAsync());
+        Assert.True(_world.Finish(item.CompleteAsync()));
+        return item.Data.Span[0];
+    }
+}

@@ -43,10 +43,8 @@ internal sealed class BarrierRound(IReadOnlyCollection<string> parties)
     /// <param name="partyCount">The number of parties that have to come.</param>
     public Step Decide(IReadOnlyList<string> children, int partyCount)
     {
-        string? inside = Inside(children).FirstOrDefault();
-
         // After a lost answer or a lost session one party may have two znodes for a while.
-        var waiting = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        var waiting = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (string name in children)
         {
             if (PartyOf(name) is { } party && !Includes(party))
@@ -56,12 +54,13 @@ internal sealed class BarrierRound(IReadOnlyCollection<string> parties)
         int enough = PlantedBugs.IsOn(PlantedRecipeBugs.BeginsTooEarly) ? partyCount - 1 : partyCount;
         if (waiting.Count < enough)
             return new Step(null, [], null);
-        return inside is not null
-            ? new Step(null, [], inside)
-            : new Step(
-                new BarrierRound([.. waiting.Keys.Take(DoubleBarrier.MostAdmitted)]),
-                [.. waiting.Values.Take(enough)],
-                null);
+        if (Inside(children).FirstOrDefault() is { } inside)
+            return new Step(null, [], inside);
+        string[] sorted = [.. waiting.Keys.Order(StringComparer.Ordinal)];
+        return new Step(
+            new BarrierRound([.. sorted.Take(DoubleBarrier.MostAdmitted)]),
+            [.. sorted.Take(enough).Select(party => waiting[party])],
+            null);
     }
 
     /// <summary>The next step of a party that waits. If all parts are empty, it only waits for the next round.

@@ -51,21 +51,24 @@ internal sealed class ReadRule(ContenderLine line) : ITurnRule
         if (!children.Contains(mine))
             return Turn.Gone;
 
-        List<ContenderName> before = [];
+        ContenderName? first = null;
+        ContenderName? lastWriter = null;
         foreach (string child in children)
         {
-            if (ContenderName.TryParse(child, LockKind.Reading.LineLabels, out ContenderName other)
-                && other.IsBefore(own))
-                before.Add(other);
+            if (!ContenderName.TryParse(child, LockKind.Reading.LineLabels, out ContenderName other)
+                || !other.IsBefore(own))
+                continue;
+            if (first is null || other.IsBefore(first.Value))
+                first = other;
+            if (other.Label == LockKind.WriteLabel && (lastWriter is null || lastWriter.Value.IsBefore(other)))
+                lastWriter = other;
         }
 
-        before.Sort(ContenderName.ByEntry);
-        int last = before.FindLastIndex(static name => name.Label == LockKind.WriteLabel);
-        if (last < 0)
+        if (lastWriter is not { } writer)
             return Turn.Granted;
-        if (last == 0)
-            head = before[0].Text;
-        return Turn.WaitFor(before[last].Text);
+        if (writer == first)
+            head = writer.Text;
+        return Turn.WaitFor(writer.Text);
     }
 
     // A person may have written the mark of a reading writer. It alone proves nothing, and the line is read only once

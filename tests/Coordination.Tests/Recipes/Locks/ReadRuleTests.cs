@@ -40,6 +40,18 @@ public sealed class ReadRuleTests
         Assert.Equal("__WRIT__0000000001", head);
     }
 
+    [Fact]
+    public void A_writer_behind_a_reader_is_not_the_head_in_any_order_of_the_names()
+    {
+        string[] children = ["__READ__0000000003", "__WRIT__0000000002", "__READ__0000000001"];
+
+        ReadRule.Decide(children, children[0], out string? head);
+        ReadRule.Decide([.. children.Order(StringComparer.Ordinal)], children[0], out string? sortedHead);
+
+        Assert.Null(head);
+        Assert.Null(sortedHead);
+    }
+
     private static IEnumerable<string> Line(IEnumerable<int> writers, IEnumerable<int> readers) =>
         writers.Select(s => FormattableString.Invariant($"__WRIT__{2L * (s / 4):D10}"))
             .Concat(readers.Select(s => FormattableString.Invariant($"__READ__{(2L * (s / 4)) + 1:D10}"))).Distinct();

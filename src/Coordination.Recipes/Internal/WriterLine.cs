@@ -96,11 +96,12 @@ internal sealed class WriterLine
         try
         {
             await _line.LeaveAsync(place).ConfigureAwait(false);
-            await _client.DeleteAsync(_line.Parent).ConfigureAwait(false);
+            if (await _client.ExistsAsync(_line.Parent).ConfigureAwait(false) is { NumChildren: 0 })
+                await _client.DeleteAsync(_line.Parent).ConfigureAwait(false);
         }
         catch (Exception error) when (error is CoordinationException or ObjectDisposedException)
         {
-            // Others stand there, or the reaper deletes it.
+            // Another writer has entered since, or the reaper deletes the container.
         }
     }
 }

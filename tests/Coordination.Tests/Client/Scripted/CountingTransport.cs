@@ -11,6 +11,8 @@ internal sealed class CountingTransport(ITransport inner) : ITransport
     /// <summary>Those of the requests that read the names of all children of a znode.</summary>
     public int Lists { get; private set; }
 
+    public int Deletions { get; private set; }
+
     public int Events { get; private set; }
 
     public ITransportConnection Open(IConnectionSink sink) => new Connection(this, inner, sink);
@@ -22,6 +24,7 @@ internal sealed class CountingTransport(ITransport inner) : ITransport
         {
             counts.Requests++;
             counts.Lists += request is GetChildrenRequest ? 1 : 0;
+            counts.Deletions += request is DeleteRequest ? 1 : 0;
             Inner.Send(header, request);
         }
 

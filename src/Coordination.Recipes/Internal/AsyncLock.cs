@@ -9,6 +9,16 @@ internal sealed class AsyncLock(TimeProvider timeProvider)
     private readonly Queue<Completion<bool>> _waiting = [];
     private bool _isTaken;
 
+    /// <summary>How many callers are queued, including those that have given up and are not removed yet.</summary>
+    public int WaitingCount
+    {
+        get
+        {
+            lock (_sync)
+                return _waiting.Count;
+        }
+    }
+
     /// <summary>Waits for the lock. The caller must call <see cref="Leave"/> afterwards.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled; the lock was not taken.</exception>
     public async ValueTask EnterAsync(CancellationToken cancellationToken)

@@ -1,3 +1,5 @@
+using Coordination.Recipes.Containers.Running;
+using Coordination.Recipes.Containers.Running.Deciding;
 using Coordination.Recipes.Containers.Running.Documents;
 using Coordination.Recipes.Containers.Running.Keeping;
 using Coordination.Requests;
@@ -10,15 +12,32 @@ public sealed class RunTableTests
     public void Late_news_of_the_report_of_an_earlier_container_does_not_count()
     {
         var table = new RunTable("/containers/h1");
-        var stat = default(Stat) with { Czxid = new Zxid(7), Mzxid = new Zxid(7) };
-        var request = new ZNode(
-            "/containers/h1/requests/web-1", new GetDataResponse(RunCodec.Write(RunnerWorld.Request()), stat));
-        (HostedRun run, CancellationTokenSource _) = Assert.Single(table.Take([request], isHostKnown: true));
+        HostedRun run = Ask(table, RunnerWorld.Request(), revision: 7);
 
         Assert.Null(table.TakeReported("web-1", static _ => false));
         Assert.Equal(ReportSight.None, table.ReportOf(run));
 
         Assert.Same(run, table.TakeReported("web-1", static _ => true));
         Assert.Equal(ReportSight.Written, table.ReportOf(run));
+    }
+
+    [Theory, InlineData("web:1", true), InlineData("web:2", false)]
+    public void A_start_during_a_change_of_the_request_counts_for_the_same_work_only(string image, bool counts)
+    {
+        var table = new RunTable("/containers/h1");
+        HostedRun run = Ask(table, RunnerWorld.Request(), revision: 7);
+        RunSight before = table.See(run, container: null, TimeSpan.Zero).Sight;
+
+        Ask(table, RunnerWorld.Request(image: image) with { Order = 1 }, revision: 8);
+        table.Note(run, before, before.Past with { WasStarted = true, FailureCount = 3 });
+
+        Assert.Equal((counts, 0), (run.Past.WasStarted, run.Past.FailureCount));
+    }
+
+    private static HostedRun Ask(RunTable table, ContainerRequest request, long revision)
+    {
+        var stat = default(Stat) with { Czxid = new Zxid(7), Mzxid = new Zxid(revision) };
+        var znode = new ZNode("/containers/h1/requests/web-1", new GetDataResponse(RunCodec.Write(request), stat));
+        return Assert.Single(table.Take([znode], isHostKnown: true)).Run;
     }
 }

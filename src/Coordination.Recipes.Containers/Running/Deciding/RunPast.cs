@@ -28,8 +28,8 @@ internal sealed record RunPast
     public ContainerRunState? End { get; init; }
 
     /// <summary>
-    /// Whether a container was started for the present request. If it is gone without an <see cref="End"/>, somebody
-    /// else has removed it.
+    /// Whether a container was started for the present request, or may have been. If it is gone without an
+    /// <see cref="End"/>, somebody else has removed it.
     /// </summary>
     public bool WasStarted { get; init; }
 

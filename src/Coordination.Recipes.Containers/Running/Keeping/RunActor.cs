@@ -41,7 +41,7 @@ internal sealed class RunActor(
                 return await CreateAsync(sight, cancellationToken).ConfigureAwait(false);
             case RunStep.Start:
                 await engine.StartAsync(id, cancellationToken).ConfigureAwait(false);
-                return sight.Tag?.Since == sight.Wish?.Since ? past with { WasStarted = true } : past;
+                return AfterStart(sight, past);
             case RunStep.Update:
                 ContainerLimits limits = sight.Request.Spec.Limits;
                 await engine.UpdateAsync(id, limits, cancellationToken).ConfigureAwait(false);
@@ -63,12 +63,12 @@ internal sealed class RunActor(
 
     /// <summary>Returns what is to be remembered of a step that has failed, or whose answer was lost.</summary>
     /// <param name="step">The step.</param>
-    /// <param name="past">What was remembered before.</param>
+    /// <param name="sight">What was known before the step.</param>
     /// <param name="failure">Why it has failed.</param>
     /// <param name="now">The time since the start of the runner.</param>
-    public RunPast AfterFailure(RunStep step, RunPast past, Exception failure, TimeSpan now)
+    public RunPast AfterFailure(RunStep step, RunSight sight, Exception failure, TimeSpan now)
     {
-        RunPast next = past.AfterFailure(failure.Message, now, BackOff);
+        RunPast next = sight.Past.AfterFailure(failure.Message, now, BackOff);
         return step switch
         {
             // The image was pulled, but somebody has removed it since.
@@ -77,9 +77,16 @@ internal sealed class RunActor(
 
             // Only the engine knows which limits the container has.
             RunStep.Create or RunStep.Update => next with { Limits = null },
+
+            // The container may have run. Once it is removed nothing tells, and a job must not run twice.
+            RunStep.Start when failure is ContainerEngineException { Error: ContainerEngineError.Unreachable } =>
+                AfterStart(sight, next),
             _ => next,
         };
     }
+
+    private static RunPast AfterStart(RunSight sight, RunPast past) =>
+        sight.Tag?.Since == sight.Wish?.Since ? past with { WasStarted = true } : past;
 
     private async ValueTask<RunPast> CreateAsync(RunSight sight, CancellationToken cancellationToken)
     {

@@ -297,7 +297,7 @@ internal sealed partial class RunKeeper(
         catch (Exception failure) when (!_stop.IsCancellationRequested)
         {
             Interlocked.Increment(ref _failureCount);
-            RunPast past = _actor.AfterFailure(step, sight.Past, failure, Now);
+            RunPast past = _actor.AfterFailure(step, sight, failure, Now);
             Exception? trace = failure is ContainerEngineException ? null : LoggedReason.TraceOf(failure);
             Log.Failed(logger, trace, run.Name, step, past.FailureCount, LoggedReason.Of(failure));
             return past;

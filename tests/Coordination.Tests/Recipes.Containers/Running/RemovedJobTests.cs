@@ -1,3 +1,4 @@
+using Coordination.Recipes.Containers.Engines;
 using Coordination.Recipes.Containers.Running;
 
 namespace Coordination.Tests.Recipes.Containers.Running;
@@ -96,6 +97,23 @@ public sealed class RemovedJobTests
         world.Engine.Die(world.Container().Id);
         world.Engine.Remove(world.Container().Id);
         world.Engine.Fails = null;
+        await world.PassAsync(15);
+
+        Assert.Equal((ContainerRunState.Failed, 1), ((await world.SeeAsync()).State, StartCountOf(world)));
+    });
+
+    [Fact]
+    public Task A_start_counts_if_its_answer_is_lost() => RunnerWorld.RunAsync(async world =>
+    {
+        await using ContainerRunner runner = world.Start();
+        world.Engine.Ends = started =>
+        {
+            world.Engine.Ends = null;
+            world.Engine.Remove(started.Id);
+            throw new ContainerEngineException(ContainerEngineError.Unreachable, "The answer is lost.");
+        };
+
+        await world.Runs.RequestAsync(RunnerWorld.Host, Job);
         await world.PassAsync(15);
 
         Assert.Equal((ContainerRunState.Failed, 1), ((await world.SeeAsync()).State, StartCountOf(world)));

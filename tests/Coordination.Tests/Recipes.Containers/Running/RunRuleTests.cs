@@ -93,10 +93,27 @@ public sealed class RunRuleTests
         RunPast pulled = RunPast.None with { Image = ImageSight.Pulled };
         var removed = new ContainerEngineException(ContainerEngineError.NoSuchImage, "No such image.");
 
-        RunPast past = actor.AfterFailure(RunStep.Create, pulled, removed, TimeSpan.Zero);
+        RunPast past = actor.AfterFailure(RunStep.Create, new RunSight { Past = pulled }, removed, TimeSpan.Zero);
 
         var sight = new RunSight { Wish = WishFor(RunnerWorld.Request()), Past = past, Now = LongerThanAnyBackOff };
         Assert.Equal(RunStep.Pull, RunRule.Decide(sight).Step);
+    }
+
+    [Theory, InlineData(ContainerEngineError.Unreachable, true), InlineData(ContainerEngineError.Refused, false)]
+    public void A_failed_start_of_a_job_is_repeated_unless_it_may_have_run(ContainerEngineError error, bool mayHaveRun)
+    {
+        var actor = new RunActor(
+            new FakeEngine(TimeProvider.System), new ContainerRunnerOptions(), Runner, TimeProvider.System);
+        RunWish wish = WishFor(RunnerWorld.Request() with { Restart = ContainerRestart.Never });
+        RunSight before = SightOf(wish, TagOf(wish), ContainerStatus.Created);
+        var failure = new ContainerEngineException(error, "The start has failed.");
+
+        RunPast past = actor.AfterFailure(RunStep.Start, before, failure, TimeSpan.Zero);
+
+        RunSight unstarted = before with { Past = past, Now = LongerThanAnyBackOff };
+        RunSight removed = unstarted with { Container = null, Tag = null };
+        Assert.Equal(RunStep.Start, RunRule.Decide(unstarted).Step);
+        Assert.Equal(mayHaveRun ? RunStep.Examine : RunStep.Create, RunRule.Decide(removed).Step);
     }
 
     [Fact]
@@ -110,7 +127,7 @@ public sealed class RunRuleTests
         var lost = new ContainerEngineException(ContainerEngineError.Unreachable, "The connection was cut.");
 
         RunPast past = actor.AfterFailure(
-            RunStep.Update, RunPast.None with { Limits = asked }, lost, TimeSpan.Zero);
+            RunStep.Update, new RunSight { Past = RunPast.None with { Limits = asked } }, lost, TimeSpan.Zero);
 
         RunSight sight = SightOf(wish, TagOf(wish), ContainerStatus.Running) with
         {

@@ -57,6 +57,8 @@ internal static class AclRules
     {
         if (caller.IsSuper)
             return true;
+        if (acl is ParsedAcl kept)
+            return (caller.HasAddress && kept.Allows(wanted, caller.Address)) || Allows(kept.Others, wanted, caller);
 
         for (int i = 0; i < acl.Count; i++)
         {

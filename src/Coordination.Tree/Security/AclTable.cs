@@ -47,7 +47,7 @@ internal sealed class AclTable
             key = unchecked(key + 1);
         }
 
-        var entry = new Entry(acl, hash, key);
+        var entry = new Entry(ParsedAcl.From(acl), hash, key);
         if (_free.TryPop(out id))
         {
             _entries[id] = entry;

@@ -76,25 +76,32 @@ internal sealed class SpareThreads(TimeSpan longestIdle)
         }
         catch (OutOfMemoryException)
         {
-            // The system allows no more threads, or the process has no free handle. Existing threads take the items.
+            // The system allows no more threads, or the process has no free handle.
             _isStarting = false;
-            if (_threads == 0)
-                DoWithoutThread();
+            DoWithoutNewThread();
         }
     }
 
     // The caller holds the lock. An empty pool could not start a thread either, and that would end the process.
-    private void DoWithoutThread()
+    private void DoWithoutNewThread()
     {
-        if (PoolHasThread())
+        if (_threads == 0 && PoolHasThread())
         {
             while (_waiting.TryDequeue(out IThreadPoolWorkItem? item))
                 ThreadPool.UnsafeQueueUserWorkItem(item, preferLocal: false);
             return;
         }
 
-        _retry?.Dispose();
-        _retry = TimeProvider.System.CreateOwnTimer(_ => Retry(), null, RetryPause, Timeout.InfiniteTimeSpan);
+        try
+        {
+            // Existing threads take the items too, but all of them may block for good.
+            _retry?.Dispose();
+            _retry = TimeProvider.System.CreateOwnTimer(_ => Retry(), null, RetryPause, Timeout.InfiniteTimeSpan);
+        }
+        catch (OutOfMemoryException) when (_threads > 0)
+        {
+            // The thread of the timers could not start either. The next item tries again.
+        }
     }
 
     private void Retry()

@@ -24,6 +24,18 @@ public sealed class SpareThreadsTests
     }
 
     [Fact]
+    public void A_failed_start_is_repeated_while_all_threads_block()
+    {
+        int starts = 0;
+        var threads = new SpareThreads(TimeSpan.Zero)
+        {
+            Start = thread => (++starts is 2 or 3 ? throw new InsufficientMemoryException() : thread).Start(),
+        };
+
+        Assert.Equal(2, RunTogether(threads, 2).Distinct().Count());
+    }
+
+    [Fact]
     public void No_item_waits_for_another()
     {
         const int Items = 50;

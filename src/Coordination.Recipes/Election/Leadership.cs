@@ -95,9 +95,7 @@ public sealed class Leadership : ILease, IGuardingLease
             finally
             {
                 End();
-                ValueTask released = ReleaseAsync();
-                if (!cancellationToken.IsCancellationRequested)
-                    await released.ConfigureAwait(false);
+                await ReleaseAsync(cancellationToken).ConfigureAwait(false);
             }
         }
         catch (RequestRejectedException late) when (isHandedOver || handOver.MayBeDone)
@@ -116,6 +114,18 @@ public sealed class Leadership : ILease, IGuardingLease
 
     void IGuardingLease.AddGuards(ICoordinationTransaction transaction) =>
         transaction.Check(Path).Check(_grant.Election, _grant.Stat.Version);
+
+    private async ValueTask ReleaseAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await ReleaseAsync().AsTask().WaitAsync(cancellationToken).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // The release goes on, and the caller still hears what came of the hand-over.
+        }
+    }
 
     private ValueTask ReleaseAsync()
     {

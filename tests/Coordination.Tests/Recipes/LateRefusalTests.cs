@@ -9,6 +9,7 @@ using Coordination.Tests.Client.Scripted;
 using Coordination.Tests.Recipes.Containers.Running;
 using Coordination.Tests.Recipes.Placement;
 using Coordination.Tests.Recipes.Pooling;
+using Coordination.Work;
 
 namespace Coordination.Tests.Recipes;
 
@@ -114,6 +115,23 @@ public sealed class LateRefusalTests
 
         Assert.IsType<OutcomeUnknownException>(_world.Fails(new ValueTask(first.HandOverAsync().AsTask())));
         Assert.True(_world.Finish(second).IsHeld);
+    }
+
+    [Fact]
+    public void A_hand_over_that_is_cancelled_during_the_release_says_at_once_that_it_is_done()
+    {
+        Leadership first = _world.Finish(_client.Election("/e").WaitAsync());
+        ValueTask<Leadership> second = _world.Connect().Election("/e").WaitAsync();
+        _world.Clock.RunPosted();
+        _server.LosesAnswer = static request => request is DeleteRequest;
+        using var stop = new CancellationTokenSource();
+        ValueTask<bool> handOver = first.HandOverAsync(stop.Token);
+        Assert.True(_world.Finish(second).IsHeld);
+        Assert.False(handOver.IsCompleted);
+
+        _world.Clock.Post(stop.Cancel);
+
+        Assert.True(_world.Finish(handOver));
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using System.Text;
 using Coordination.Calls;
 using Coordination.Requests;
 using Coordination.Transports;
@@ -26,8 +27,11 @@ internal sealed class SessionPreparation(
     /// <summary>The most znodes that one transaction deletes.</summary>
     private const int MostDeletions = 500;
 
-    /// <summary>The most characters of their paths: a transaction has to fit into a request.</summary>
-    private const int MostCharacters = 100_000;
+    /// <summary>The most bytes of a transaction. A replica takes one of 16 KiB even while its log is full.</summary>
+    private const int MostBytes = 16_000;
+
+    /// <summary>The bytes of a deletion beside its path: a MultiHeader, a length and a version.</summary>
+    private const int DeletionBytes = 17;
 
     private readonly Queue<ZPath> _left = new();
     private bool _hasBegunAnew;
@@ -95,11 +99,13 @@ internal sealed class SessionPreparation(
     private List<IRequest> TakeDeletions()
     {
         var deletions = new List<IRequest>();
-        int characters = 0;
-        while (deletions.Count < MostDeletions && characters < MostCharacters && _left.TryDequeue(out ZPath path))
+        int bytes = 0;
+        while (deletions.Count < MostDeletions && _left.TryPeek(out ZPath path))
         {
-            deletions.Add(new DeleteRequest(path, -1));
-            characters += path.Value.Length;
+            bytes += DeletionBytes + Encoding.UTF8.GetByteCount(path.Value);
+            if (bytes > MostBytes && deletions.Count > 0)
+                break;
+            deletions.Add(new DeleteRequest(_left.Dequeue(), -1));
         }
 
         return deletions;

@@ -1,3 +1,5 @@
+using Coordination.Ensemble;
+using Coordination.Ensemble.Requests;
 using Coordination.Internal;
 using Coordination.Requests;
 using Coordination.Tests.Client.Scripted;
@@ -157,6 +159,24 @@ public sealed class LapsedSessionTests
         Assert.NotSame(first, Server);
         Assert.Equal(new SessionId(1), Server.Asked?.Session);
         Assert.Same(_before, _scripted.Client.Session);
+    }
+
+    [Fact]
+    public void Its_deletions_are_so_small_that_a_full_log_takes_them()
+    {
+        ZPath[] held = [.. Enumerable.Range(0, 1_000).Select(static i => (ZPath)$"/{new string('ü', 40)}/{i}")];
+        Lapse();
+        Server.Accept(session: 1);
+        Server.AnswerLast<SyncRequest>(5, new SyncResponse("/"));
+
+        Server.AnswerLast<GetEphemeralsRequest>(5, new GetEphemeralsResponse(held));
+        for (int zxid = 6; Deleted().Length < held.Length && zxid < 20; zxid++)
+            Server.AnswerLast<MultiRequest>(zxid, new MultiResponse([]));
+
+        Assert.Equal(held, Deleted());
+        Assert.All(
+            Server.SentOf<MultiRequest>(),
+            static sent => Assert.InRange(RequestRules.SizeOf(sent.Body), 1, EnsembleLimits.SmallWriteBytes));
     }
 
     [Fact]

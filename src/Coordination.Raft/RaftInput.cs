@@ -51,10 +51,10 @@ internal abstract record RaftInput
     /// <param name="Index">The last entry in the snapshot.</param>
     /// <param name="Bytes">The size of the snapshot. See <see cref="RaftConfig.MostBytesKeptForMembers"/>.</param>
     /// <param name="Awaited">
-    /// The last entry in a snapshot that another member receives; null for none. The entries after it stay within the
-    /// same limit, also on a follower.
+    /// The last entry in each snapshot that another member receives; null for none. The entries after it stay within
+    /// the same limit, also on a follower.
     /// </param>
-    public sealed record SnapshotReady(long Index, long Bytes = 0, long? Awaited = null) : RaftInput;
+    public sealed record SnapshotReady(long Index, long Bytes = 0, IReadOnlyList<long>? Awaited = null) : RaftInput;
 
     /// <summary>
     /// The transfer that <see cref="RaftOutput.SendSnapshot"/> asked for has ended, successfully or not.

@@ -77,8 +77,12 @@ internal static class Replicator
         long mostBytes = Math.Max(state.Config.MostBytesKeptForMembers, 2 * snapshot.Bytes);
         if (state.Log.BytesBetween(needed, index) > mostBytes)
             needed = index;
-        if (snapshot.Awaited is { } awaited && awaited < needed && state.Log.BytesBetween(awaited, index) <= mostBytes)
-            needed = awaited;
+        foreach (long awaited in snapshot.Awaited ?? [])
+        {
+            if (awaited < needed && state.Log.BytesBetween(awaited, index) <= mostBytes)
+                needed = awaited;
+        }
+
         state.Log.Compact(needed);
     }
 

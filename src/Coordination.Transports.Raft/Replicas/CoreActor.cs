@@ -47,7 +47,7 @@ internal sealed class CoreActor(
     private readonly ForwardedCommands _forwarded = new();
     private readonly HandOver _handOver = new(core);
     private readonly CommitStall _stall = new(core);
-    private readonly SnapshotNotices _notices = new(core, parts, roster.Self.ReplicaId, time);
+    private readonly SnapshotNotices _notices = new(core, parts, exchanges, roster.Self.ReplicaId, time);
     private readonly Dictionary<long, object?> _syncs = [];
     private readonly List<long> _failedSyncs = [];
     private readonly byte _self = roster.Self.ReplicaId;
@@ -125,7 +125,7 @@ internal sealed class CoreActor(
     {
         levels.Forget(peer); // It may come back with an older version.
         _notices.OnUnreachable(peer);
-        parts.Sender.Offer(new SnapshotSenderMessage(peer, 0, null), SnapshotSender.MostWaitingLosses);
+        parts.Sender.Offer(new SnapshotSenderMessage.Lost(peer), SnapshotSender.MostWaitingLosses);
         if (peer == core.Leader)
             BeginAgain(); // The core forgets its leader here. It may soon hear the same one again.
     }
@@ -321,7 +321,7 @@ internal sealed class CoreActor(
                 Post(new CoreMessage(new RaftInput.SnapshotSent(send.Peer))); // The core asks again after a heartbeat.
                 break;
             case RaftOutput.SendSnapshot send when send.Term == core.Term: // The commit index must be of that term.
-                parts.Sender.Post(new SnapshotSenderMessage(send.Peer, send.Term, null, send.LogStart, core.Commit));
+                parts.Sender.Post(new SnapshotSenderMessage.Begin(send.Peer, send.Term, send.LogStart, core.Commit));
                 break;
         }
     }

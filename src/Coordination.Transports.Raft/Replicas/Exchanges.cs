@@ -77,7 +77,7 @@ internal sealed class Exchanges(
         Settle();
         if (core.Leader == 0 && core.Members.IsVoter(self))
             return;
-        var ping = new PeerMessage.Ping(core.Term, now, level, Serves: !ensemble.IsSuspended);
+        PeerMessage.Ping ping = MakePing(core) with { SentAt = now };
         bool follows = core.Leader != 0 && core.Leader != self;
         if (!follows)
             Prove(core, core.Commit); // This replica may be a quorum by itself.
@@ -91,6 +91,8 @@ internal sealed class Exchanges(
                 peers.Send(member.Id, ping);
         }
     }
+
+    public PeerMessage.Ping MakePing(RaftCore core) => new(core.Term, Now, level, Serves: !ensemble.IsSuspended);
 
     /// <summary>Whether this replica may confirm the term of another one.</summary>
     public bool MayAnswer(RaftCore core, byte peer, PeerMessage.Ping ping) =>

@@ -99,7 +99,7 @@ internal sealed class PeerInbox(
                 parts.Receiver.Offer((peer, part), SnapshotReceiver.MostWaitingParts);
                 break;
             case PeerMessage.SnapshotWanted wanted:
-                parts.Sender.Post(new SnapshotSenderMessage(peer, 0, wanted));
+                parts.Sender.Post(new SnapshotSenderMessage.Continue(peer, wanted));
                 break;
         }
     }

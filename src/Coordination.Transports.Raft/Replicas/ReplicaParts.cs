@@ -64,7 +64,7 @@ internal sealed class ReplicaParts
     public void CheckTransfers()
     {
         if (Sender.IsSending)
-            Sender.Offer(default, mostWaiting: 1);
+            Sender.Offer(SnapshotSenderMessage.Tick.Instance, mostWaiting: 1);
         if (Receiver.IsOverdue)
             Receiver.Offer(default, mostWaiting: 1);
     }

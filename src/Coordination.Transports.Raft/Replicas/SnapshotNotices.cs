@@ -12,9 +12,11 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </remarks>
 /// <param name="core">The core.</param>
 /// <param name="parts">The parts of this replica.</param>
+/// <param name="exchanges">Makes pings.</param>
 /// <param name="self">The number of this replica.</param>
 /// <param name="time">The clock.</param>
-internal sealed class SnapshotNotices(RaftCore core, ReplicaParts parts, byte self, TimeProvider time)
+internal sealed class SnapshotNotices(
+    RaftCore core, ReplicaParts parts, Exchanges exchanges, byte self, TimeProvider time)
 {
     private const int TicksBetweenNotices = 4;
 
@@ -22,13 +24,16 @@ internal sealed class SnapshotNotices(RaftCore core, ReplicaParts parts, byte se
     private const int TicksOfKeeping = 2_400;
 
     private readonly Dictionary<byte, (PeerMessage.SnapshotNotice Notice, long Tick)> _heard = [];
-    private readonly bool[] _isLost = new bool[byte.MaxValue + 1];
+    private readonly Dictionary<byte, long> _lostAt = []; // In ticks, until the peer's next ping.
+    private IncomingSnapshot? _told; // The progress at the last notice.
     private long _ticks;
 
     /// <summary>See <see cref="RaftInput.SnapshotReady"/>.</summary>
-    public long? Awaited => _heard.Values
-        .Where(heard => _ticks - heard.Tick <= TicksOfKeeping && heard.Notice.Index >= core.LogStart)
-        .Min(static heard => (long?)heard.Notice.Index);
+    public long[] Awaited =>
+    [
+        .. _heard.Values.Where(heard => _ticks - heard.Tick <= TicksOfKeeping && heard.Notice.Index >= core.LogStart)
+            .Select(static heard => heard.Notice.Index),
+    ];
 
     /// <summary>Tells the voters of the snapshot that this replica receives, if any.</summary>
     public void Tick()
@@ -36,39 +41,52 @@ internal sealed class SnapshotNotices(RaftCore core, ReplicaParts parts, byte se
         if (++_ticks % TicksBetweenNotices != 0 || parts.Receiver.Incoming is not { } incoming
             || incoming.Index <= core.Commit)
             return;
-        bool hasStopped = incoming.HasStalled(time) || (_isLost[incoming.Sender] && !incoming.IsComplete);
+        bool hasStopped = incoming.HasStalled(time)
+            || (IsGone(incoming.Sender) && incoming == _told && !incoming.IsComplete);
+        _told = incoming;
         var notice = new PeerMessage.SnapshotNotice(incoming.Index, hasStopped ? (byte)0 : incoming.Sender);
         foreach (byte voter in core.Members.Voters)
         {
             if (voter != self)
                 parts.Peers.Send(voter, notice);
         }
+
+        if (core.Leader != 0 && core.Leader != self && !core.Members.Voters.Contains(core.Leader))
+            parts.Peers.Send(core.Leader, notice); // It became a voter while this replica was away.
     }
 
     public void OnNotice(byte peer, PeerMessage.SnapshotNotice notice)
     {
         _heard[peer] = (notice, _ticks);
+        if (notice.Sender != self || core.Leader == self || core.Leader == 0)
+            return;
 
-        // Only the core of a leader asks for an interrupted transfer again.
-        if (notice.Sender == self && core.Leader != self && core.Leader != 0)
-        {
-            parts.Sender.Offer(
-                new SnapshotSenderMessage(peer, 0, null, notice.Index), SnapshotSender.MostWaitingLosses);
-        }
+        // Only the core of a leader asks for an interrupted transfer again. And followers seldom ping each other, so
+        // the receiver would take this replica for gone.
+        parts.Peers.Send(peer, exchanges.MakePing(core));
+        parts.Sender.Offer(new SnapshotSenderMessage.Resume(peer, notice.Index), SnapshotSender.MostWaitingLosses);
     }
 
     public void OnPing(byte peer, PeerMessage.Ping ping)
     {
-        _isLost[peer] = false;
-        if (ping.Serves)
-            _heard.Remove(peer); // It has caught up.
+        _lostAt.Remove(peer);
+
+        // A member without clients may say that it serves while it still receives.
+        if (ping.Serves && FindRecent(peer) is null)
+            _heard.Remove(peer);
     }
 
-    public void OnUnreachable(byte peer) => _isLost[peer] = true;
+    public void OnUnreachable(byte peer) => _lostAt.TryAdd(peer, _ticks);
 
     /// <summary>Whether another replica is sending a snapshot that this leader's log continues.</summary>
     public bool IsSentByAnother(RaftOutput.SendSnapshot send) =>
-        _heard.TryGetValue(send.Peer, out (PeerMessage.SnapshotNotice Notice, long Tick) heard)
-        && _ticks - heard.Tick <= Standing.PatienceTicks
-        && heard.Notice.Sender != 0 && heard.Notice.Sender != self && heard.Notice.Index >= send.LogStart;
+        FindRecent(send.Peer) is { Sender: not 0 } notice && notice.Sender != self && notice.Index >= send.LogStart;
+
+    private PeerMessage.SnapshotNotice? FindRecent(byte peer) =>
+        _heard.TryGetValue(peer, out (PeerMessage.SnapshotNotice Notice, long Tick) heard)
+        && _ticks - heard.Tick <= Standing.PatienceTicks ? heard.Notice : null;
+
+    // After a broken connection, the sender gets one notice to answer.
+    private bool IsGone(byte sender) =>
+        _lostAt.TryGetValue(sender, out long lostAt) && _ticks - lostAt > TicksBetweenNotices;
 }

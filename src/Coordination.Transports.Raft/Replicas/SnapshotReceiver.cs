@@ -30,6 +30,7 @@ internal sealed partial class SnapshotReceiver(
     private LogPosition _position;
     private long _bytes;
     private byte _sender;
+    private long _term; // Of the newest part of the transfer.
     private int _failures; // The number of transfers that have stopped since the last complete one.
     private RestoredTree? _checked; // The last complete snapshot, until it is taken.
     private volatile IncomingSnapshot? _incoming;
@@ -108,7 +109,8 @@ internal sealed partial class SnapshotReceiver(
             return;
         }
 
-        if (part.Offset == 0 && !PlantedBugs.IsOn(PlantedBugs.IgnoresSnapshots))
+        bool isLate = _file is not null && part.Term < _term;
+        if (part.Offset == 0 && !isLate && !PlantedBugs.IsOn(PlantedBugs.IgnoresSnapshots))
             Begin(peer, part);
         if (_file is null || _sender != peer || _position != part.Position || _bytes != part.Length)
         {
@@ -116,6 +118,7 @@ internal sealed partial class SnapshotReceiver(
             return;
         }
 
+        _term = Math.Max(_term, part.Term);
         if (part.Offset > _file.Length)
             return; // A part before it was lost.
 
@@ -163,7 +166,7 @@ internal sealed partial class SnapshotReceiver(
     private void Begin(byte peer, PeerMessage.SnapshotPart first)
     {
         GiveUp("the leader has begun another one");
-        (_sender, _position, _bytes) = (peer, first.Position, first.Length);
+        (_sender, _term, _position, _bytes) = (peer, first.Term, first.Position, first.Length);
         Log.Receives(logger, _position.Index, peer, _bytes);
         _file = files.Create(_position, isReceived: true);
     }

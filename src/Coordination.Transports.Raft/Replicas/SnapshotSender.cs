@@ -60,16 +60,7 @@ internal sealed partial class SnapshotSender(
     protected override void On(List<SnapshotSenderMessage> messages)
     {
         foreach (SnapshotSenderMessage message in messages)
-        {
-            if (message.Wanted is { } wanted)
-                Continue(message.Peer, wanted);
-            else if (message.Term > 0)
-                Begin(message.Peer, message.Term, message.LogStart, message.Commit);
-            else if (message.LogStart > 0)
-                ResumeAsFormerLeader(message.Peer, message.LogStart);
-            else if (_sendings.TryGetValue(message.Peer, out OutgoingSnapshot? lost))
-                GiveUp(message.Peer, lost, "the connection broke", mayResume: true); // A part may be lost.
-        }
+            Take(message);
 
         foreach ((byte peer, OutgoingSnapshot sending) in _sendings.ToArray())
         {
@@ -92,6 +83,25 @@ internal sealed partial class SnapshotSender(
         _interrupted.CloseAll();
         foreach (OutgoingSnapshot sending in _sendings.Values)
             sending.File.Dispose();
+    }
+
+    private void Take(SnapshotSenderMessage message)
+    {
+        switch (message)
+        {
+            case SnapshotSenderMessage.Begin begin:
+                Begin(begin.Peer, begin.Term, begin.LogStart, begin.Commit);
+                break;
+            case SnapshotSenderMessage.Continue next:
+                Continue(next.Peer, next.Wanted);
+                break;
+            case SnapshotSenderMessage.Resume resume:
+                ResumeAsFormerLeader(resume.Peer, resume.Index);
+                break;
+            case SnapshotSenderMessage.Lost lost when _sendings.TryGetValue(lost.Peer, out OutgoingSnapshot? sending):
+                GiveUp(lost.Peer, sending, "the connection broke", mayResume: true); // A part may be lost.
+                break;
+        }
     }
 
     private void Begin(byte peer, long term, long logStart, long commit)

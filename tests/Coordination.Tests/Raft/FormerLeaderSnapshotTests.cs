@@ -58,8 +58,21 @@ public sealed class FormerLeaderSnapshotTests
         Entry[] later = [.. Enumerable.Range(4, entries).Select(i => new Entry(i, 3, EntryKind.Command, payload))];
         core.Receive(3, new AppendRequest(3, Position, later, later[^1].Index));
 
-        core.Step(new RaftInput.SnapshotReady(later[^1].Index, Awaited: Position.Index));
+        core.Step(new RaftInput.SnapshotReady(later[^1].Index, Awaited: [Position.Index]));
 
         Assert.Equal(areKept ? Position.Index : later[^1].Index - 63, core.Core.LogStart);
+    }
+
+    [Fact]
+    public void A_receiver_that_needs_too_many_entries_does_not_cost_another_one_its_own()
+    {
+        var core = new CoreUnderTest(3, 2, 2);
+        byte[] payload = new byte[1 << 20];
+        Entry[] later = [.. Enumerable.Range(4, 400).Select(i => new Entry(i, 3, EntryKind.Command, payload))];
+        core.Receive(3, new AppendRequest(3, Position, later, later[^1].Index));
+
+        core.Step(new RaftInput.SnapshotReady(later[^1].Index, Awaited: [Position.Index, 200, 300]));
+
+        Assert.Equal(200, core.Core.LogStart);
     }
 }

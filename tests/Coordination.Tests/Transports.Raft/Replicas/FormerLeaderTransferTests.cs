@@ -23,7 +23,8 @@ public sealed class FormerLeaderTransferTests
         for (int term = 0; term < 8 && !world.HasGotSnapshot(away); term++)
         {
             await world.WriteAsync(writesPerTerm);
-            await ChangeLeaderAsync(world);
+            if (!world.HasGotSnapshot(away)) // Otherwise it may become the leader itself.
+                await ChangeLeaderAsync(world);
         }
 
         Assert.True(world.HasGotSnapshot(away));
@@ -31,15 +32,53 @@ public sealed class FormerLeaderTransferTests
         await CheckCaughtUpAsync(world, away, transfers: 1);
     });
 
-    [Fact]
-    public Task The_former_leader_continues_after_its_connection_broke() => Simulation.RunAsync(1, async simulation =>
+    [Theory, InlineData(0), InlineData(270), InlineData(540)]
+    public Task The_former_leader_continues_after_its_connection_broke(int laterMs) =>
+        Simulation.RunAsync(1, async simulation =>
     {
         (MemberWorld world, byte away) = await BeginAsync(simulation);
         byte former = await ChangeLeaderAsync(world);
+        await world.PassAsync(laterMs);
 
         world.Network.Break(former, away);
+        world.Network.Break(away, former);
         await world.PassAsync(4_000);
 
+        await CheckCaughtUpAsync(world, away, transfers: 1);
+    });
+
+    /// <summary>A member without clients still says that it serves, if it has fallen behind within one term.</summary>
+    [Fact]
+    public Task The_entries_are_kept_for_a_receiver_that_says_that_it_serves() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation);
+        world.Network.Changes = static (_, sent) => sent is PeerMessage.Ping ping ? ping with { Serves = true } : sent;
+
+        await ChangeLeaderAsync(world);
+        await world.WriteAsync(120);
+        await world.PassAsync(4_000);
+
+        await CheckCaughtUpAsync(world, away, transfers: 1);
+    });
+
+    [Fact]
+    public Task A_late_first_part_of_an_earlier_term_does_not_end_the_transfer() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation);
+        PeerMessage.SnapshotPart? late = null;
+        int arrivals = 0;
+        world.Network.Changes = (to, message) =>
+        {
+            if (message is PeerMessage.SnapshotPart part)
+                late = part with { Term = part.Term - 1, Offset = 0, Position = part.Position with { Index = 9 } };
+            return to == away && late is not null && message is PeerMessage.Pong && arrivals++ == 0 ? late : message;
+        };
+
+        await world.PassAsync(7_000);
+
+        Assert.NotEqual(0, arrivals);
         await CheckCaughtUpAsync(world, away, transfers: 1);
     });
 
@@ -117,7 +156,7 @@ public sealed class FormerLeaderTransferTests
             simulation.TimeProvider, world.LogOf(1), WorkScheduler.For(simulation.TimeProvider),
             failure => Assert.Fail(failure.Message));
 
-        sender.Post(new SnapshotSenderMessage(2, Term: 2, null, LogStart: 1, Commit: newestFirst[0].Index - 1));
+        sender.Post(new SnapshotSenderMessage.Begin(2, Term: 2, LogStart: 1, Commit: newestFirst[0].Index - 1));
         await world.PassAsync(100);
 
         Assert.Equal([newestFirst[1]], sent);

@@ -271,17 +271,7 @@ internal sealed class ClientCore
     {
         var done = new Completion<bool>(Scheduler);
         done.CancelWith(cancellationToken);
-        Submit(new ControlCall<AuthRequest>(
-            new AuthRequest(auth.Scheme, auth.Credentials),
-            outlivesConnection: true,
-            answer =>
-            {
-                _ = answer.Code == ErrorCode.Ok
-                    ? done.TrySetResult(true)
-                    : done.TrySetException(CallEnds.Refused(answer, path: null));
-                _driver.AuthAnswered(auth, answer.Code, isNew: true);
-            },
-            end => done.TrySetException(CallEnds.Describe(end, mayHaveHappened: false, wasSent: false, path: null))));
+        Submit(AuthCall.For(auth, _driver, done));
         return done.Task;
     }
 
@@ -343,6 +333,15 @@ internal sealed class ClientCore
 
                 _driver.Answered(now, call, one.Answer);
             }
+        }
+    }
+
+    public void OnReceipt(ConnectionSink sink, int xid)
+    {
+        lock (_gate)
+        {
+            if (_current.Uses(sink) && _pipe.Find(xid) is { } ping)
+                _driver.Confirmed(Clock.GetTimestamp(), ping);
         }
     }
 

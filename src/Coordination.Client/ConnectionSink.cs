@@ -22,6 +22,8 @@ internal sealed class ConnectionSink(ClientCore core) : IConnectionSink
 
     void IConnectionSink.OnPart() => Volatile.Write(ref _partAt, core.Clock.GetTimestamp());
 
+    void IConnectionSink.OnReceipt(int xid) => core.OnReceipt(this, xid);
+
     public void OnEvent(WatchEvent change) => core.OnEvent(this, change);
 
     public void OnClosed(CloseReason why) => core.OnClosed(this, why);

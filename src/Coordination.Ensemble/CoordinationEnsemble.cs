@@ -336,6 +336,8 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
                 _state.Sessions.OnApplied(logged.Command, answer, logged.Origin as EnsembleConnection);
             }
 
+            if (!_state.Pings.IsEmpty && HasOrigin(batch))
+                _state.Pings.Confirm();
             return null;
         }
         catch (Exception error)

@@ -62,6 +62,7 @@ internal sealed class ServingState
         Sessions = new ServedSessions(this);
         Handshakes = new Handshakes(this);
         Held = new HeldRequests(this);
+        Pings = new WaitingPings(this);
     }
 
     public Lock Gate { get; } = new();
@@ -106,6 +107,8 @@ internal sealed class ServingState
     public ConnectionRegistry Connections { get; }
 
     public HeldRequests Held { get; }
+
+    public WaitingPings Pings { get; }
 
     public Refusals Refusals { get; }
 

@@ -44,6 +44,15 @@ public interface IConnectionSink
         // Most sinks wait without a limit.
     }
 
+    /// <summary>
+    /// The ensemble has heard a ping that has to wait. This proves the session. The answer still comes in its turn.
+    /// </summary>
+    /// <param name="xid">The xid of the ping.</param>
+    internal void OnReceipt(int xid)
+    {
+        // Without it, a client leaves a busy server sooner.
+    }
+
     /// <summary>A watch has fired. The path is that of the ensemble, and the client removes its chroot.</summary>
     void OnEvent(WatchEvent change);
 

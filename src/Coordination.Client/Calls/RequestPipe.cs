@@ -187,6 +187,9 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
         SendWaiting();
     }
 
+    /// <inheritdoc cref="UnansweredCalls.Find" />
+    public Call? Find(int xid) => _pending.Find(xid);
+
     /// <summary>An answer has come. Returns the call that it answers; null if there is none.</summary>
     public Call? Answer(int xid, in Answer<Response> answer, long eventsBefore)
     {

@@ -60,16 +60,15 @@ internal sealed class UnansweredCalls
         Bytes += call.Bytes;
     }
 
+    /// <summary>Returns the unanswered call with an xid; null if there is none.</summary>
+    public Call? Find(int xid) => SlotOf(xid) is { } call && call.Xid == xid ? call : null;
+
     /// <summary>Takes out the call that an answer belongs to; null if there is none.</summary>
     public Call? Take(int xid)
     {
-        if (xid <= 0)
+        if (Find(xid) is not { } call)
             return null;
-        ref Call? slot = ref SlotOf(xid);
-        Call? call = slot;
-        if (call is null || call.Xid != xid)
-            return null;
-        slot = null;
+        SlotOf(xid) = null;
         Count--;
         Bytes -= call.Bytes;
         while (_oldest != _next && SlotOf(_oldest) is null)

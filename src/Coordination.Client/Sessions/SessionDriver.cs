@@ -124,6 +124,9 @@ internal sealed partial class SessionDriver
         CarryOut(now);
     }
 
+    /// <summary>A ping has got its receipt.</summary>
+    public void Confirmed(long now, Call ping) => Answered(now, ping, new(Zxid.None, ErrorCode.Ok, null));
+
     /// <inheritdoc cref="IHoldingSession.TryHold" />
     public bool TryHold(ClientSession session, ZPath path, long now)
     {

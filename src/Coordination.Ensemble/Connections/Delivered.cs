@@ -13,7 +13,7 @@ internal readonly record struct Delivered(int Items, int Answers, int Events, lo
     public Delivered With(in OutboundItem item) => item.Body switch
     {
         WatchEvent => this with { Items = Items + 1, Events = Events + 1, EventBytes = EventBytes + item.Bytes },
-        CloseReason or ConnectResponse => this with { Items = Items + 1 },
+        CloseReason or ConnectResponse or Receipt => this with { Items = Items + 1 },
         _ => new(Items + 1, Answers + 1, Events, AnswerBytes + item.Bytes, EventBytes),
     };
 }

@@ -164,6 +164,9 @@ internal sealed partial class Delivery(EnsembleConnection connection, IConnectio
                 case CloseReason why:
                     sink.OnClosed(why);
                     break;
+                case Receipt:
+                    sink.OnReceipt(item.Xid);
+                    break;
                 case var _ when _paced is not null:
                     return _paced.OnAnswers(items);
                 default:

@@ -24,6 +24,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
 
     private int _unanswered;
     private int _writesInLog;
+    private int _receipts; // Since the client has last taken an answer.
     private long _pendingBytes;
     private long _overdrawnBytes; // Of the answers made without room, beyond what they have reserved.
     private bool _isBarred;
@@ -58,6 +59,9 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     {
         if (IsSync(request, out _))
             _syncs.Received++;
+        if (typeof(T) == typeof(PingRequest) && connection is { RemembersAnswers: true, Phase: ConnectionPhase.Open }
+            && (HasWritesInLog || !TakesNext))
+            State.Pings.Add(connection, header.Xid);
         if (TakesNext)
             Take(header, request);
         else if ((_parked?.Count ?? 0) < State.Options.Limits.Waiting)
@@ -220,6 +224,8 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
     public void OnDelivered(int answers)
     {
         _unanswered -= Math.Min(answers, _unanswered);
+        if (answers > 0)
+            _receipts = 0;
         AnswerPending();
     }
 
@@ -269,11 +275,22 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         _parked?.Clear();
         (_unanswered, _writesInLog, _pendingBytes) = (0, 0, 0);
         _syncs = default;
+        State.Pings.Remove(connection);
     }
 
     /// <summary>Tells the client an answer whose turn has come.</summary>
     public void Answer(int xid, in Answer<Response> answer) =>
         State.Enqueue(connection, new OutboundItem(answer.Body, answer.Zxid, xid, answer.Code));
+
+    /// <summary>Gives the receipt for a ping, unless the answer is on its way or the wait is too long.</summary>
+    public void Confirm(int xid)
+    {
+        bool waits = HasWritesInLog || _parked is { Count: > 0 };
+        if (!waits || _receipts == WaitingPings.MostReceipts)
+            return;
+        _receipts++;
+        State.Enqueue(connection, new OutboundItem(Receipt.Instance, Xid: xid));
+    }
 
     /// <summary>Whether it is a sync that is carried out, and not refused for its path.</summary>
     private bool IsSync<T>(in T request, out ZPath path)

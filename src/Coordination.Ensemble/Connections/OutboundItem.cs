@@ -6,8 +6,8 @@ namespace Coordination.Ensemble.Connections;
 
 /// <summary>Something on its way to a client, in 24 bytes.</summary>
 /// <param name="Body">
-/// A <see cref="WatchEvent"/>, a boxed <see cref="ConnectResponse"/>, a boxed <see cref="CloseReason"/>; anything
-/// else, null included, is the body of an answer.
+/// A <see cref="WatchEvent"/>, a boxed <see cref="ConnectResponse"/>, a boxed <see cref="CloseReason"/>, a
+/// <see cref="Receipt"/>; anything else, null included, is the body of an answer.
 /// </param>
 /// <param name="Zxid">The answer's zxid.</param>
 /// <param name="Xid">The answer's xid.</param>
@@ -22,7 +22,7 @@ internal readonly record struct OutboundItem(
     private const int EventBytes = 36;
 
     /// <summary>Whether it answers a request.</summary>
-    public bool IsAnswer => Body is not (WatchEvent or ConnectResponse or CloseReason);
+    public bool IsAnswer => Body is not (WatchEvent or ConnectResponse or CloseReason or Receipt);
 
     /// <summary>The answer, if it is one.</summary>
     public Answer<Response> Answer => new(Zxid, Code, (Response?)Body);

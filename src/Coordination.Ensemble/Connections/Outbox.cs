@@ -56,7 +56,7 @@ internal sealed class Outbox(EventBudget budget)
     {
         if (item.Body is WatchEvent)
             CountEvents(1, item.Bytes);
-        else if (item.Body is not (CloseReason or ConnectResponse))
+        else if (item.Body is not (CloseReason or ConnectResponse or Receipt))
             AnswerBytes += item.Bytes;
         if (Count == _filling.Length)
             Array.Resize(ref _filling, Math.Max(1, 2 * Count));

@@ -9,7 +9,7 @@ namespace Coordination.Ensemble.Watches;
 /// </summary>
 internal readonly struct OwnEvents(EnsembleConnection connection)
 {
-    /// <summary>A longer multi is not examined. That would take longer than its way through the outbox.</summary>
+    /// <summary>A longer multi is not examined, which bounds the time inside the exclusion.</summary>
     public const int MostOperations = 32;
 
     /// <summary>Returns false only if it is certain that none fires. Called inside the exclusion.</summary>

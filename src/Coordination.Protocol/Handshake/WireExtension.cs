@@ -13,8 +13,8 @@ namespace Coordination.Protocol;
 /// fields of the features that it knows and ignores the rest, so a new feature must use the next bit.</para>
 /// </remarks>
 /// <param name="Version">The version of the extension, from 1.</param>
-/// <param name="Features">The features as bits. 1 is <see cref="AnswersRemembered"/>, and 2 tells that the longest
-/// accepted frame follows. Unknown bits are ignored.</param>
+/// <param name="Features">The features as bits. 1 is <see cref="AnswersRemembered"/>, 2 tells that the longest
+/// accepted frame follows, and 4 that the client reads receipts for pings. Unknown bits are ignored.</param>
 public readonly record struct WireExtension(ushort Version, ushort Features)
 {
     /// <summary>The length of the encoded extension in bytes, without the fields of its features.</summary>
@@ -39,6 +39,9 @@ public readonly record struct WireExtension(ushort Version, ushort Features)
     /// </summary>
     internal const ushort FrameLimit = 2;
 
+    /// <summary>The feature of a client that reads a <see cref="PingReceipt"/>. It has no fields.</summary>
+    internal const ushort PingReceipts = 4;
+
     /// <summary>
     /// The longest frame that the sender accepts, in bytes without the four bytes of its length; 0 if it is unknown.
     /// </summary>
@@ -59,8 +62,9 @@ public readonly record struct WireExtension(ushort Version, ushort Features)
         extension is { Version: >= CurrentVersion } ? WireDialect.Coordination : WireDialect.Apache;
 
     /// <summary>Returns the extension with a frame limit.</summary>
-    internal WireExtension Taking(int maxFrameBytes) =>
-        this with { Features = (ushort)(Features | FrameLimit), MaxFrameBytes = maxFrameBytes };
+    internal WireExtension Taking(int maxFrameBytes) => With(FrameLimit) with { MaxFrameBytes = maxFrameBytes };
+
+    internal WireExtension With(ushort feature) => this with { Features = (ushort)(Features | feature) };
 
     internal bool Has(ushort feature) => (Features & feature) != 0;
 }

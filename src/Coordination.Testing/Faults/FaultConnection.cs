@@ -207,6 +207,8 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
         });
     }
 
+    void IConnectionSink.OnReceipt(int xid) => SendToNear(() => _sink.OnReceipt(xid));
+
     void IConnectionSink.OnEvent(WatchEvent change) => SendToNear(() =>
     {
         _transport.Tell("sees", change, change.Zxid?.Value);

@@ -74,6 +74,8 @@ internal sealed class ObservedConnection(ConnectionRecorder recorder, IConnectio
         sink.OnAnswer(xid, answer);
     }
 
+    void IConnectionSink.OnReceipt(int xid) => sink.OnReceipt(xid);
+
     public void OnEvent(WatchEvent change)
     {
         Add(ObservationKind.Event, change: change);

@@ -59,6 +59,8 @@ internal sealed class AnswerRelay(
             return fault;
         if (header.Xid == SpecialXid.Notification)
             return TakeEvent(frame);
+        if (header.Xid == PingReceipt.Xid)
+            return TakeReceipt(frame);
 
         ClientConnectionRequests.Entry entry;
         bool isRefusedNext;
@@ -82,6 +84,18 @@ internal sealed class AnswerRelay(
         DecodeFault fault = intake.ReadEvent(frame, out WatchEvent? change);
         if (change is not null && !isOver())
             sink.OnEvent(change);
+        return fault;
+    }
+
+    private DecodeFault TakeReceipt(ReadOnlySpan<byte> frame)
+    {
+        TellAnswers();
+        DecodeFault fault = PingReceipt.Read(frame, out int number);
+        int? xid;
+        lock (gate)
+            xid = asked.FindPing(number);
+        if (fault == DecodeFault.None && xid is not null && !isOver())
+            sink.OnReceipt(xid.Value);
         return fault;
     }
 

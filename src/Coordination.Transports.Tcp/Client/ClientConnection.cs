@@ -226,7 +226,8 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
 
         using (var writer = new JuteWriter())
         {
-            WireExtension? extension = isPlain ? null : WireExtension.Current.Taking(_limits.MaxAnswerBytes);
+            WireExtension? extension =
+                isPlain ? null : WireExtension.Current.Taking(_limits.MaxAnswerBytes).With(WireExtension.PingReceipts);
             HandshakeCodec.Write(writer, new ConnectFrame(_request, Extension: extension));
             await _stream!.WriteAsync(writer.WrittenMemory).ConfigureAwait(false); // Not null: it was dialled.
         }

@@ -21,6 +21,7 @@ internal sealed class ClientConnectionRequests(TimeProvider time)
     // Whether no other request was unanswered when the last one was made.
     private bool _wasAlone = true;
     private long _burstEndedAt;
+    private (int Number, int? Xid) _lastPing; // It has no xid if the connection itself has made it.
 
     /// <summary>Requests that are not answered, credentials not counted.</summary>
     public int Count => _requests.Count;
@@ -44,6 +45,8 @@ internal sealed class ClientConnectionRequests(TimeProvider time)
     public void Add(in Entry entry)
     {
         _wasAlone = Count == 0;
+        if (entry.Asked.WireOp == OpCode.Ping && entry.Refusal is null)
+            _lastPing = (unchecked(_lastPing.Number + 1), entry.IsOwn ? null : entry.Xid);
         if (entry.Asked.WireOp == OpCode.Auth && entry.Refusal is null)
             _credentials.Enqueue(entry);
         else
@@ -73,6 +76,9 @@ internal sealed class ClientConnectionRequests(TimeProvider time)
             _burstEndedAt = time.GetTimestamp();
         return line.TryDequeue(out entry) && RequestEncoder.WireXidOf(entry.Xid, entry.Asked.WireOp) == wireXid;
     }
+
+    /// <summary>The xid of the ping that a <see cref="PingReceipt"/> names; null unless it is the last one.</summary>
+    public int? FindPing(int number) => number == _lastPing.Number ? _lastPing.Xid : null;
 
     /// <summary>Takes out the oldest request, if it was refused here.</summary>
     public bool TryTakeRefused(out Entry entry) =>

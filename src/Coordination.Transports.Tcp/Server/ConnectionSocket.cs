@@ -44,6 +44,9 @@ internal sealed class ConnectionSocket
     /// <summary>Continues the loop of the connection after a pause.</summary>
     public IWorkScheduler Scheduler => _polled?.Scheduler ?? WorkScheduler.ThreadPool;
 
+    /// <summary>Continues the loop when a long request has its turn; null on the thread pool.</summary>
+    public IWorkScheduler? SlowLane => _polled?.SlowLane;
+
     /// <summary>Whether bytes have arrived that were not received yet.</summary>
     public bool HasUnread => _socket.HasUnread();
 

@@ -38,6 +38,8 @@ internal readonly struct RequestIntake(
 
         // Third-party clients restart their xids on every connection, so an xid cannot identify a retry: all become 0.
         RequestHeader own = requests.Dialect == WireDialect.Coordination ? header : default;
+        if (typeof(T) == typeof(PingRequest))
+            own = own with { Xid = requests.NumberPing() }; // On the wire all pings have the same xid.
         if (requests.Count == 0 && ensemble.TryExecute<T, R>(own, request, out Answer<R> answer))
         {
             requests.WriteNow(header.Xid, wireOp, answer);

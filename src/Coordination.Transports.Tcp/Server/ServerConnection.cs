@@ -156,6 +156,15 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         _server.Counters.CountUnasked(bytes);
     }
 
+    void IConnectionSink.OnReceipt(int xid)
+    {
+        lock (_sends.Gate)
+        {
+            if (!_isClosing && _requests.KnowsReceipts)
+                _server.Counters.CountUnasked(_requests.WriteReceipt(xid));
+        }
+    }
+
     public bool WillResume()
     {
         lock (_sends.Gate)
@@ -245,7 +254,9 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
                 }
 
                 _socket.Flush(_sends);
-                if (yields.IsDue)
+                if (_received.HasBegunLongFrame(count) && _socket.SlowLane is { } lane)
+                    await new LaterTurn(lane);
+                else if (yields.IsDue)
                     await _socket.YieldAsync().ConfigureAwait(false);
             }
 
@@ -297,7 +308,8 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         }
     }
 
-    private bool HasRoom() => _isClosing || (_requests.HasRoom && !IsFull);
+    private bool HasRoom() =>
+        _isClosing || ((_requests.HasRoom || _requests.HasRoomForPing(_received.Waiting)) && !IsFull);
 
     private void OnBuffersChanged()
     {

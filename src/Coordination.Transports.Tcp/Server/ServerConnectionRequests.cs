@@ -25,12 +25,16 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
     private ConnectionCounters _counters = new();
     private bool _knowsReadOnlyFlag;
     private bool _knowsLimits;
+    private int _pings;
 
     /// <summary>The dialect of both ends; known before the first request.</summary>
     public WireDialect Dialect { get; private set; }
 
     /// <summary>How long requests and answers may be; known before the first request.</summary>
     public PeerLimits Limits { get; private set; }
+
+    /// <summary>Whether the client reads a <see cref="PingReceipt"/>; known before the first request.</summary>
+    public bool KnowsReceipts { get; private set; }
 
     /// <summary>Requests that are not answered.</summary>
     public int Count => _pending?.Count ?? 0;
@@ -47,6 +51,9 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
     /// <summary>The memory of the requests that are not taken yet.</summary>
     public int UntakenBytes { get; set; }
 
+    // The length, the xid and the operation of a ping of this library's client.
+    private static ReadOnlySpan<byte> PingHead => [0, 0, 0, 12, 0xff, 0xff, 0xff, 0xfe, 0, 0, 0, (byte)OpCode.Ping];
+
     /// <summary>Counts the memory of requests and answers; false if the server has no room for it.</summary>
     public bool TryCountBytes() => server.Buffers.TryCount(ref _share, UntakenBytes + _bytes + sends.HeldBytes);
 
@@ -60,7 +67,19 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
         Dialect = WireExtension.DialectOf(asked.Extension);
         Limits = PeerLimits.OfServer(server.Limits.MaxFrameBytes, asked.Extension);
         _knowsLimits = asked.Extension is { MaxFrameBytes: > 0 };
+        KnowsReceipts = asked.Extension?.Has(WireExtension.PingReceipts) == true;
     }
+
+    /// <summary>
+    /// Whether these received bytes may begin with a ping that is taken without <see cref="HasRoom"/>. A busy client
+    /// uses all its room, and its heartbeat would get no receipt.
+    /// </summary>
+    public bool HasRoomForPing(ReadOnlySpan<byte> received) => KnowsReceipts
+        && Count < server.Options.MaxOutstanding + WaitingPings.MostReceipts
+        && PingHead.StartsWith(received[..Math.Min(received.Length, PingHead.Length)]);
+
+    /// <summary>Counts a ping, and returns its number for a <see cref="PingReceipt"/>.</summary>
+    public int NumberPing() => unchecked(++_pings);
 
     /// <summary>Writes the answer to the handshake; returns its bytes.</summary>
     public int Greet(in ConnectResponse answer)
@@ -168,6 +187,13 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
     {
         _counters.CountUnasked();
         return sizeof(int) + AnswerEncoder.WriteEvent(sends.Writer, change);
+    }
+
+    /// <summary>Writes the receipt for a ping; returns its bytes.</summary>
+    public int WriteReceipt(int number)
+    {
+        _counters.CountUnasked();
+        return sizeof(int) + PingReceipt.Write(sends.Writer, number);
     }
 
     private int Put<R>(int xid, OpCode wireOp, in Answer<R> answer)

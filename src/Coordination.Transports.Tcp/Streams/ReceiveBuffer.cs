@@ -48,6 +48,13 @@ internal sealed class ReceiveBuffer : IDisposable
         _wasFilled = _end == _buffer.Length;
     }
 
+    /// <summary>
+    /// Whether the incomplete frame has reached the length of a usual buffer with the last receive. Ask when all
+    /// complete frames are taken.
+    /// </summary>
+    /// <param name="count">The bytes of that receive.</param>
+    public bool HasBegunLongFrame(int count) => _end - _start >= UsualBytes && _end - _start - count < UsualBytes;
+
     /// <summary>Skips bytes.</summary>
     public void Skip(int count) => _start += count;
 

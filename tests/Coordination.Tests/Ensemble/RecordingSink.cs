@@ -26,6 +26,9 @@ internal sealed class RecordingSink : IConnectionSink
     /// <summary>All of it as text: events by type and path, answers by number and code.</summary>
     public IReadOnlyList<string> Told => [.. _told.Select(Describe)];
 
+    /// <summary>The xids of the confirmed pings.</summary>
+    public List<int> Receipts { get; } = [];
+
     public void Forget() => _told.Clear();
 
     public void OnConnected(in ConnectResponse answer)
@@ -35,6 +38,8 @@ internal sealed class RecordingSink : IConnectionSink
     }
 
     public void OnAnswer(int xid, in Answer<Response> answer) => Add((xid, answer));
+
+    void IConnectionSink.OnReceipt(int xid) => Receipts.Add(xid);
 
     public void OnEvent(WatchEvent change) => Add(change);
 

@@ -28,6 +28,9 @@ internal sealed class PolledSocket(Socket socket, SocketPoller poller, long key)
     /// <summary>The thread that runs the loop.</summary>
     public IWorkScheduler Scheduler => poller;
 
+    /// <inheritdoc cref="SocketPoller.SlowLane" />
+    public IWorkScheduler SlowLane => poller.SlowLane;
+
     /// <summary>Receives what comes next. Without room it only waits until there is something.</summary>
     /// <exception cref="SocketException">The connection has broken.</exception>
     /// <exception cref="ObjectDisposedException">The socket was closed.</exception>

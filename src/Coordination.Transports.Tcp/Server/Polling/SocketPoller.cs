@@ -32,6 +32,7 @@ internal sealed class SocketPoller : IWorkScheduler
 
     private SocketPoller()
     {
+        SlowLane = new SlowLane(this);
         _thread = new Thread(Run) { IsBackground = true, Name = "Coordination sockets" };
         _thread.UnsafeStart();
     }
@@ -41,6 +42,9 @@ internal sealed class SocketPoller : IWorkScheduler
 
     /// <summary>Whether the caller runs on the thread of this poller.</summary>
     public bool IsCurrent => Thread.CurrentThread == _thread;
+
+    /// <summary>Runs a few items on the thread in each round of the sockets that are ready.</summary>
+    public IWorkScheduler SlowLane { get; }
 
     /// <summary>Starts to poll a socket that does not block.</summary>
     /// <exception cref="Win32Exception">The operating system has no memory or no handle for it.</exception>

@@ -20,6 +20,9 @@ internal sealed class SlowLink(ITransport inner, SimulatedTimeProvider time, dou
     /// <summary>Whether nothing arrives any more, as from a server that has lost its power.</summary>
     public bool IsDead { get; set; }
 
+    /// <summary>Whether receipts for pings arrive. An older server sends none.</summary>
+    public bool PassesReceipts { get; init; }
+
     public ITransportConnection Open(IConnectionSink sink)
     {
         Connections++;
@@ -28,7 +31,7 @@ internal sealed class SlowLink(ITransport inner, SimulatedTimeProvider time, dou
 
     private sealed class Connection(
         ITransport transport, IConnectionSink sink, SimulatedTimeProvider time, double bytesPerSecond, SlowLink link)
-        : RelayedConnection(transport, sink)
+        : RelayedConnection(transport, sink), IConnectionSink
     {
         private readonly long _began = time.GetTimestamp();
         private TimeSpan _busyUntil;
@@ -53,6 +56,12 @@ internal sealed class SlowLink(ITransport inner, SimulatedTimeProvider time, dou
         }
 
         public override void OnEvent(WatchEvent change) => Pass(100, () => Sink.OnEvent(change));
+
+        void IConnectionSink.OnReceipt(int xid)
+        {
+            if (link.PassesReceipts)
+                Pass(20, () => Sink.OnReceipt(xid));
+        }
 
         private void Pass(long bytes, Action tell)
         {

@@ -26,11 +26,25 @@ internal sealed class HeldLog : ICommandLog
     {
         while (!happened.IsCompleted)
         {
-            while (_proposed.TryDequeue(out LoggedCommand next))
-                ensemble.Apply([next with { Command = next.Command with { Zxid = new Zxid(++_zxid) } }]);
+            while (!_proposed.IsEmpty)
+                CommitOne(ensemble);
             await Task.Yield();
         }
 
         return await happened;
+    }
+
+    /// <summary>Waits until a number of commands is proposed, and commits the oldest one.</summary>
+    public async Task CommitFirstOfAsync(CoordinationEnsemble ensemble, int proposed)
+    {
+        while (_proposed.Count < proposed)
+            await Task.Yield();
+        CommitOne(ensemble);
+    }
+
+    private void CommitOne(CoordinationEnsemble ensemble)
+    {
+        if (_proposed.TryDequeue(out LoggedCommand next))
+            ensemble.Apply([next with { Command = next.Command with { Zxid = new Zxid(++_zxid) } }]);
     }
 }

@@ -5,6 +5,29 @@ namespace Coordination.Tests.Transports.Tcp.Streams;
 
 public sealed class ReceiveBufferTests
 {
+    [Theory, InlineData(60_000, 1_500, 0), InlineData(300_000, 1_500, 3), InlineData(300_000, 100_000, 3)]
+    public void Each_long_frame_is_noticed_once(int frameBytes, int mostAtOnce, int expected)
+    {
+        using var sent = new JuteWriter();
+        for (int i = 0; i < 3; i++)
+            sent.WriteBuffer(new byte[frameBytes]);
+        using var buffer = new ReceiveBuffer();
+        int noticed = 0;
+
+        for (ReadOnlySpan<byte> left = sent.WrittenSpan; !left.IsEmpty;)
+        {
+            Span<byte> room = buffer.MakeRoom().Span;
+            int count = Math.Min(mostAtOnce, Math.Min(room.Length, left.Length));
+            left[..count].CopyTo(room);
+            left = left[count..];
+            buffer.Add(count);
+            buffer.TryTake(frameBytes, out _);
+            noticed += buffer.HasBegunLongFrame(count) ? 1 : 0;
+        }
+
+        Assert.Equal(expected, noticed);
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(7)]

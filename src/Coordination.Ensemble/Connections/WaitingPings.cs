@@ -1,0 +1,38 @@
+namespace Coordination.Ensemble.Connections;
+
+/// <summary>Gives receipts for pings that wait behind other requests. Guarded by the ensemble's exclusion.</summary>
+/// <remarks>
+/// Answers keep their order, so a client hears nothing while its write waits for a busy log. It would take the server
+/// for dead, and send the write again on a new connection. That adds to the load, until sessions are lost. A receipt
+/// proves the session as the answer would. It is given only when the log hands back a command of this replica, so
+/// clients still leave a replica that is stuck.
+/// </remarks>
+internal sealed class WaitingPings(ServingState state)
+{
+    /// <summary>
+    /// The most receipts between two answers. A client pings six times in its time-out, so it tries another replica
+    /// after five time-outs.
+    /// </summary>
+    public const int MostReceipts = 30;
+
+    // A client has one heartbeat on its way, so the newest ping of each connection is enough.
+    private readonly Dictionary<EnsembleConnection, int> _xids = [];
+
+    public bool IsEmpty => _xids.Count == 0;
+
+    /// <summary>Notes a ping that has counted as a sign of life.</summary>
+    public void Add(EnsembleConnection connection, int xid) => _xids[connection] = xid;
+
+    /// <summary>Forgets a closed connection.</summary>
+    public void Remove(EnsembleConnection connection) => _xids.Remove(connection);
+
+    /// <summary>Gives the receipts, as the log has made progress.</summary>
+    public void Confirm()
+    {
+        if (!state.MayAnswer)
+            return;
+        foreach ((EnsembleConnection connection, int xid) in _xids)
+            connection.Requests.Confirm(xid);
+        _xids.Clear();
+    }
+}

@@ -1,0 +1,81 @@
+using Coordination.Ensemble.Connections;
+using Coordination.Requests;
+using Coordination.Tree.Commands;
+
+namespace Coordination.Tests.Ensemble;
+
+public sealed class WaitingPingsTests
+{
+    private static readonly SetDataRequest Write = new(ZPath.Root, default, -1);
+
+    private readonly EnsembleUnderTest _world = EnsembleUnderTest.Delayed();
+    private readonly ClientUnderTest _waiting;
+    private readonly ClientUnderTest _other;
+
+    public WaitingPingsTests()
+    {
+        (_waiting, _other) = (_world.Connect(), _world.Connect());
+        _world.Log.Commit(_world.Ensemble);
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public void A_ping_gets_one_receipt_when_the_log_makes_progress(bool isBehindSync)
+    {
+        _ = isBehindSync ? _waiting.Send(new SyncRequest(ZPath.Root)) : _waiting.Send(Write);
+        int ping = _waiting.Send(new PingRequest());
+        _world.Pass(1_000);
+        Assert.Empty(_waiting.Sink.Receipts);
+
+        CommitOther();
+        CommitOther();
+
+        Assert.Equal([ping], _waiting.Sink.Receipts);
+        Assert.Empty(_waiting.Sink.Answers);
+    }
+
+    [Fact]
+    public void A_ping_that_is_answered_gets_none()
+    {
+        _waiting.Send(Write);
+        _waiting.Send(new PingRequest());
+
+        _world.Log.Commit(_world.Ensemble);
+
+        Assert.Equal((2, 0), (_waiting.Sink.Answers.Count, _waiting.Sink.Receipts.Count));
+    }
+
+    [Fact]
+    public void A_session_that_has_moved_gets_none()
+    {
+        _waiting.Send(Write);
+        _waiting.Send(new PingRequest());
+
+        _world.Ensemble.AnnounceMove(new AttachSessionRequest(_waiting.Session, _waiting.Password, 3), new Zxid(99));
+        CommitOther();
+
+        Assert.Empty(_waiting.Sink.Receipts);
+    }
+
+    [Fact]
+    public void Receipts_end_at_their_limit_until_an_answer_has_come()
+    {
+        for (int round = 1; round <= 2; round++)
+        {
+            _waiting.Send(Write);
+            for (int i = 0; i <= WaitingPings.MostReceipts; i++)
+            {
+                _waiting.Send(new PingRequest());
+                CommitOther();
+            }
+
+            Assert.Equal(round * WaitingPings.MostReceipts, _waiting.Sink.Receipts.Count);
+            _world.Log.Commit(_world.Ensemble);
+        }
+    }
+
+    private void CommitOther()
+    {
+        _other.Send(Write);
+        _world.Log.CommitLast(_world.Ensemble);
+    }
+}

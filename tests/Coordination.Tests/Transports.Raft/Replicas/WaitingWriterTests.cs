@@ -1,0 +1,58 @@
+using Coordination.Testing;
+using Coordination.Tests.Client.Scripted;
+using Coordination.Transports.Raft.Peers;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>A remote client's heartbeat waits behind its write. Its session has a time-out of 10 s.</summary>
+public sealed class WaitingWriterTests
+{
+    /// <summary>The links need 12 s for the writes.</summary>
+    [Theory, InlineData(true), InlineData(false)]
+    public Task It_keeps_its_connection_while_the_writes_of_others_are_committed(bool isAtLeader) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { Snapshots = new(Bytes: 1L << 30) };
+        await world.StartThreeAsync();
+        SlowLink link = LinkTo(simulation, world, isAtLeader ? world.Leader : (byte)((world.Leader % 3) + 1));
+        List<CoordinationClient> clients = [];
+        for (int i = 0; i < 120; i++)
+            clients.Add(await CoordinationClient.ConnectAsync(link, OptionsOf(simulation)));
+        world.Network.BytesPerSecond = 1e7;
+        byte[] data = new byte[1_000_000];
+
+        Stat[] written = await Task.WhenAll(clients.Select(client => client.SetAsync("/", data).AsTask()));
+
+        Assert.Equal(Enumerable.Range(1, clients.Count), written.Select(static stat => stat.Version).Order());
+        Assert.Equal(clients.Count, link.Connections);
+        foreach (CoordinationClient client in clients)
+            await client.DisposeAsync();
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task It_leaves_a_replica_that_applies_only_the_writes_of_other_replicas() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        CoordinationClient client = await CoordinationClient.ConnectOverAnyAsync(
+            [LinkTo(simulation, world, (byte)((world.Leader % 3) + 1)), LinkTo(simulation, world, world.Leader)],
+            OptionsOf(simulation));
+        world.Network.Loses = static (_, message) => message is PeerMessage.Commands;
+
+        Task written = client.CreateAsync("/mine").AsTask();
+        for (int i = 0; i < 20; i++)
+            await Task.WhenAll(world.WriteAsync(1), world.PassAsync(200));
+
+        Assert.True(written.IsCompletedSuccessfully);
+        await client.DisposeAsync();
+        await world.StopAllAsync();
+    });
+
+    private static SlowLink LinkTo(Simulation simulation, MemberWorld world, byte id) =>
+        new(world.TransportOf(id), simulation.TimeProvider, bytesPerSecond: 1e7) { PassesReceipts = true };
+
+    private static CoordinationClientOptions OptionsOf(Simulation simulation) =>
+        new() { TimeProvider = simulation.TimeProvider, Random = simulation.Random };
+}

@@ -21,7 +21,8 @@ internal sealed class ChangeReplay
 
     // The last deletion of each path with a one-shot watch; Zxid.None while none is found.
     private readonly Dictionary<ZPath, Zxid> _deletions = [];
-    private Zxid _read;
+    private Zxid _read; // The last command that was read whole.
+    private int _readOfNext; // How many changes of the next command were read.
 
     /// <summary>Prepares the pass. That needs no exclusion.</summary>
     public ChangeReplay(ServingState state, params MissedChanges[] clients)
@@ -55,7 +56,10 @@ internal sealed class ChangeReplay
     public bool TryFindDeletion(MissedChanges client, ZPath path, out Zxid zxid) =>
         _deletions.TryGetValue(path, out zxid) && zxid != Zxid.None && zxid > client.Seen && client.NeedsDeletions;
 
-    /// <summary>Takes the next changes, and always all changes of one command. Called inside the exclusion.</summary>
+    /// <summary>
+    /// Takes the next changes. A slice may end within a command: that can have 100,000 changes, and its watchers may
+    /// give up after the first thousand. Called inside the exclusion.
+    /// </summary>
     public void Read(int most)
     {
         ChangeLog log = _state.Changes;
@@ -63,10 +67,12 @@ internal sealed class ChangeReplay
             SkipTo(log.CompleteAbove);
         log.TryReplay(_read, out int first);
         int end = log.Count - (PlantedBugs.IsOn(PlantedBugs.ReplaySkipsLastChange) ? 1 : 0);
-        for (int i = first; i < end && (_slice.Count < most || log[i].Zxid == _read); i++)
+        for (int i = first + _readOfNext; i < end && _slice.Count < most; i++)
         {
             _slice.Add(log[i]);
-            _read = _slice[^1].Zxid;
+            Zxid zxid = _slice[^1].Zxid;
+            bool isLastOfCommand = i + 1 == end || log[i + 1].Zxid != zxid;
+            (_read, _readOfNext) = isLastOfCommand ? (zxid, 0) : (_read, _readOfNext + 1);
         }
     }
 
@@ -96,7 +102,7 @@ internal sealed class ChangeReplay
 
     private void SkipTo(Zxid dropped)
     {
-        _read = dropped;
+        (_read, _readOfNext) = (dropped, 0);
         foreach (MissedChanges client in _clients.Where(client => client.Seen < dropped))
             client.Skip();
     }

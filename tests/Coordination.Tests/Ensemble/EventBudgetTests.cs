@@ -70,6 +70,27 @@ public sealed class EventBudgetTests
     }
 
     [Fact]
+    public void A_long_command_is_replayed_in_slices_and_each_change_once()
+    {
+        (ClientUnderTest first, ClientUnderTest second) = (Own("/a", 25), Own("/b", 10));
+        Zxid seen = _world.Ensemble.LastZxid;
+        Watch("/", _watchers[0]);
+        End(first, second);
+        var request = new SetWatchesRequest(seen, [], [], [], [], [ZPath.Root]);
+        var missed = new MissedChanges((EnsembleConnection)_watchers[1].Connection, seen, request);
+        var replay = new ChangeReplay(State, missed);
+
+        foreach (int events in (int[])[10, 20, 30, 35, 35])
+        {
+            replay.Read(10);
+            replay.Match();
+            Assert.Equal(events, missed.Events.Count);
+        }
+
+        Assert.Equal(_watchers[0].Sink.Events, missed.Events);
+    }
+
+    [Fact]
     public void The_events_of_a_client_that_has_left_count_no_more()
     {
         ClientUnderTest owner = Own("/a", Share);

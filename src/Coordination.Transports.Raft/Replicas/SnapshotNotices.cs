@@ -58,11 +58,11 @@ internal sealed class SnapshotNotices(
     public void OnNotice(byte peer, PeerMessage.SnapshotNotice notice)
     {
         _heard[peer] = (notice, _ticks);
-        if (notice.Sender != self || core.Leader == self || core.Leader == 0)
+        if (notice.Sender != self || core.Leader == self || core.Leader == 0 || !parts.Sender.IsSending)
             return;
 
         // Only the core of a leader asks for an interrupted transfer again. And followers seldom ping each other, so
-        // the receiver would take this replica for gone.
+        // the receiver would assume that this replica is gone.
         parts.Peers.Send(peer, exchanges.MakePing(core));
         parts.Sender.Offer(new SnapshotSenderMessage.Resume(peer, notice.Index), SnapshotSender.MostWaitingLosses);
     }

@@ -57,6 +57,21 @@ public sealed class WaitingPingsTests
     }
 
     [Fact]
+    public void A_replica_that_may_have_slept_through_an_election_gives_none()
+    {
+        _world.Ensemble.ServeUntil(long.MaxValue);
+        _world.Ensemble.Lead(leads: false);
+        _waiting.Send(Write);
+        _waiting.Send(new PingRequest());
+        _other.Send(Write);
+
+        _world.Ensemble.Held.BeginAt = long.MinValue;
+        _world.Log.CommitLast(_world.Ensemble);
+
+        Assert.Equal((null, 0), (_waiting.Sink.Closed, _waiting.Sink.Receipts.Count));
+    }
+
+    [Fact]
     public void Receipts_end_at_their_limit_until_an_answer_has_come()
     {
         for (int round = 1; round <= 2; round++)

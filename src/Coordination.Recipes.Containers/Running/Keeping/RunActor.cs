@@ -78,7 +78,7 @@ internal sealed class RunActor(
             // Only the engine knows which limits the container has.
             RunStep.Create or RunStep.Update => next with { Limits = null },
 
-            // The container may have run. Once it is removed nothing tells, and a job must not run twice.
+            // The container may have run. After its removal there is no way to know, and a job must not run twice.
             RunStep.Start when failure is ContainerEngineException { Error: ContainerEngineError.Unreachable } =>
                 AfterStart(sight, next),
             _ => next,

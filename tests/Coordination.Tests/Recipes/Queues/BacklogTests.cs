@@ -4,7 +4,7 @@ using Coordination.Tests.Client.Scripted;
 
 namespace Coordination.Tests.Recipes.Queues;
 
-/// <summary>A worker that saves listings gets the same items as one that lists the queue each time.</summary>
+/// <summary>A worker that avoids listings gets the same items as one that lists the queue each time.</summary>
 public sealed class BacklogTests
 {
     private static readonly ZPath Path = "/queues/a";

@@ -33,7 +33,8 @@ public interface ILease : IAsyncDisposable
 
     /// <summary>
     /// The time until which the lease is certainly held, as a timestamp of the client's <see cref="TimeProvider"/>.
-    /// Answers of the ensemble extend it.
+    /// Answers of the ensemble extend it. After the lease is disposed, it lies far in the past. For a virtual IP
+    /// without a lifetime, it is <see cref="long.MaxValue"/>.
     /// </summary>
     long ValidUntil { get; }
 

@@ -52,7 +52,7 @@ internal sealed class ClientSession : ICoordinationSession, IHoldingSession, IOw
     /// <summary>The session before the first one. It was never in force.</summary>
     public static ClientSession None(ClientCore core)
     {
-        var none = new ClientSession(core, default) { _isOver = true, _validUntil = long.MinValue };
+        var none = new ClientSession(core, default) { _isOver = true, _validUntil = Timestamps.LongAgo };
         none._ownLost.Cancel(); // Nobody can have registered a callback yet, so nothing runs here.
         none._lost.Cancel();
         return none;

@@ -1,3 +1,4 @@
+using Coordination.Internal;
 using Coordination.Recipes.Election;
 using Coordination.Work;
 using Microsoft.Extensions.Logging;
@@ -33,7 +34,7 @@ internal sealed partial class AddressLease : ILease, IThreadPoolWorkItem
 
     public long FencingToken => _proof.FencingToken;
 
-    public long ValidUntil => _isOver ? long.MinValue : _proof.ValidUntil;
+    public long ValidUntil => _isOver ? Timestamps.LongAgo : _proof.ValidUntil;
 
     public bool IsHeld => !_isOver && _proof.IsHeld;
 

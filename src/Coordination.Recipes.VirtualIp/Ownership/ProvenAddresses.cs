@@ -132,7 +132,6 @@ internal sealed class ProvenAddresses : IDisposable
 
     private TimeSpan? Lifetime()
     {
-        // A lost lease can have the least of all timestamps. The time from now to that would overflow, and be long.
         long now = _clock.GetTimestamp();
         long end = _proof.ValidUntil;
         return end > now ? ProvenLifetime.Within(_clock.GetElapsedTime(now, end)) : null;

@@ -1,3 +1,4 @@
+using Coordination.Internal;
 using Coordination.Recipes.VirtualIp.Running;
 
 namespace Coordination.Recipes.VirtualIp.Ownership;
@@ -16,7 +17,7 @@ internal sealed class VrrpTerm(VrrpRunner runner) : ILease
     public long FencingToken => 0;
 
     /// <summary>The end of the lifetime that the kernel knows. Each renewal moves it on.</summary>
-    public long ValidUntil => _isOver ? long.MinValue : runner.KeptUntil;
+    public long ValidUntil => _isOver ? Timestamps.LongAgo : runner.KeptUntil;
 
     public bool IsHeld => !_isOver && runner.KeepsAddresses;
 

@@ -1,4 +1,5 @@
 using Coordination.Diagnostics;
+using Coordination.Internal;
 using Coordination.Recipes.VirtualIp.Links;
 using Coordination.Vrrp;
 using Coordination.Work;
@@ -36,7 +37,7 @@ internal sealed class VrrpRunner : IAsyncDisposable
     private bool _isTelling;
     private TimeSpan _timerDue = TimeSpan.MaxValue;
     private Completion<bool>? _ended;
-    private long _keptUntil = long.MinValue;
+    private long _keptUntil = Timestamps.LongAgo;
     private int _priority;
     private TimeSpan _patience;
     private bool _isClosed;

@@ -1,3 +1,4 @@
+using Coordination.Internal;
 using Coordination.Recipes.Leases;
 using Coordination.Recipes.WaitingLine;
 using Microsoft.Extensions.Logging;
@@ -26,7 +27,7 @@ internal sealed class BarrierPlace : IZnodeFollower, IYoungLease, IForgettable
         line.YoungLeases.Add(this);
     }
 
-    public long ValidUntil => _hasLeft || _isLost ? long.MinValue : _mine.Session.ValidUntil;
+    public long ValidUntil => _hasLeft || _isLost ? Timestamps.LongAgo : _mine.Session.ValidUntil;
 
     public bool IsHeld => !_hasLeft && !_isLost && _mine.Session.IsValid;
 

@@ -36,7 +36,7 @@ public sealed class Leadership : ILease, IGuardingLease
         ? _candidacy.Contender.Stat.Czxid.Value : _grant.Stat.Mzxid.Value;
 
     /// <inheritdoc />
-    public long ValidUntil => _grant.IsOver ? long.MinValue : _candidacy.ValidUntil;
+    public long ValidUntil => _grant.IsOver ? Timestamps.LongAgo : _candidacy.ValidUntil;
 
     /// <inheritdoc />
     public bool IsHeld => !_grant.IsOver && _candidacy.IsHeld;

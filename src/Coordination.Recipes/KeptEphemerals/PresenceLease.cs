@@ -35,7 +35,7 @@ internal sealed class PresenceLease : ILease, IGuardingLease
 
     public long FencingToken => Created.Value;
 
-    public long ValidUntil => _isOver ? long.MinValue : _session.ValidUntil;
+    public long ValidUntil => _isOver ? Timestamps.LongAgo : _session.ValidUntil;
 
     public bool IsHeld => !_isOver && _session.IsValid;
 

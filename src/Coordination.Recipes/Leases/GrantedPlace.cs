@@ -46,7 +46,7 @@ internal sealed class GrantedPlace : IGuardingLease, IZnodeFollower, IYoungLease
 
     public bool IsHeld => !_isLost && !_isGivenUp && Contender.Session.IsValid;
 
-    public long ValidUntil => _isLost ? long.MinValue : Contender.Session.ValidUntil;
+    public long ValidUntil => _isLost ? Timestamps.LongAgo : Contender.Session.ValidUntil;
 
     public CancellationToken Lost
     {

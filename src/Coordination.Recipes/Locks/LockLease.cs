@@ -1,3 +1,4 @@
+using Coordination.Internal;
 using Coordination.Recipes.Leases;
 
 namespace Coordination.Recipes.Locks;
@@ -33,7 +34,7 @@ public sealed class LockLease : ILease, IGuardingLease
     public long FencingToken => _grant.Contender.Stat.Czxid.Value;
 
     /// <inheritdoc />
-    public long ValidUntil => IsDisposed ? long.MinValue : _grant.ValidUntil;
+    public long ValidUntil => IsDisposed ? Timestamps.LongAgo : _grant.ValidUntil;
 
     /// <inheritdoc />
     public bool IsHeld => !IsDisposed && _grant.IsHeld;

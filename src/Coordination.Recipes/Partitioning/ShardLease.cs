@@ -1,3 +1,4 @@
+using Coordination.Internal;
 using Coordination.Recipes.Leases;
 using Coordination.Recipes.WaitingLine;
 
@@ -25,7 +26,7 @@ public sealed class ShardLease : ILease, IGuardingLease
     public long FencingToken => _grant.Contender.Stat.Czxid.Value;
 
     /// <inheritdoc />
-    public long ValidUntil => IsGivenUp ? long.MinValue : _grant.ValidUntil;
+    public long ValidUntil => IsGivenUp ? Timestamps.LongAgo : _grant.ValidUntil;
 
     /// <inheritdoc />
     public bool IsHeld => !IsGivenUp && _grant.IsHeld;

@@ -57,7 +57,7 @@ public sealed class Slice : ILease, IGuardingLease
     public long FencingToken => _granted.ChangedAt.Value;
 
     /// <inheritdoc />
-    public long ValidUntil => IsOver ? long.MinValue : _own.ValidUntil;
+    public long ValidUntil => IsOver ? Timestamps.LongAgo : _own.ValidUntil;
 
     /// <inheritdoc />
     public bool IsHeld => !IsOver && _own.IsHeld;

@@ -1,3 +1,4 @@
+using Coordination.Internal;
 using Coordination.Recipes.Leases;
 using Coordination.Recipes.WaitingLine;
 using Microsoft.Extensions.Logging;
@@ -30,7 +31,7 @@ internal sealed class ItemHold : IYoungLease, IForgettable
         _youngLeases.Add(this);
     }
 
-    public long ValidUntil => _isOver || _isLost ? long.MinValue : _claim.Place.Session.ValidUntil;
+    public long ValidUntil => _isOver || _isLost ? Timestamps.LongAgo : _claim.Place.Session.ValidUntil;
 
     public bool IsHeld => !_isOver && !_isLost && _claim.Place.Session.IsValid;
 

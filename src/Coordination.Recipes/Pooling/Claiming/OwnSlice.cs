@@ -1,3 +1,4 @@
+using Coordination.Internal;
 using Coordination.Recipes.Internal;
 using Coordination.Recipes.Leases;
 using Coordination.Recipes.Pooling.Accounts;
@@ -59,7 +60,7 @@ internal sealed class OwnSlice(ICoordinationClient client, ZPath path, string? k
         && (_session?.IsValid ?? client.TimeProvider.GetTimestamp() < Volatile.Read(ref _keptUntil));
 
     public long ValidUntil => IsOver
-        ? long.MinValue : _session?.ValidUntil ?? Volatile.Read(ref _keptUntil);
+        ? Timestamps.LongAgo : _session?.ValidUntil ?? Volatile.Read(ref _keptUntil);
 
     /// <summary>For how long the slice is still kept; none if the time is over.</summary>
     public TimeSpan KeptFor => client.TimeProvider.GetElapsedTime(

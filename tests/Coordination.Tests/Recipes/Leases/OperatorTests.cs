@@ -54,7 +54,7 @@ public sealed class OperatorTests
         DeleteChildren();
 
         Assert.False(silent.IsHeld);
-        Assert.True(silent.ValidUntil < _world.Clock.GetTimestamp());
+        Assert.True(_world.Clock.GetElapsedTime(_world.Clock.GetTimestamp(), silent.ValidUntil) < TimeSpan.Zero);
         CancellationToken late = silent.Lost;
         _world.Clock.RunPosted();
         Assert.True(late.IsCancellationRequested);

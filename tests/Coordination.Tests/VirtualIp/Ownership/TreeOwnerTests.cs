@@ -86,6 +86,8 @@ public sealed class TreeOwnerTests
                     process.TimeProvider.GetTimestamp(), mine.ValidUntil);
 
                 Assert.InRange(_first.Lifetime, Second, proven - TimeSpan.FromSeconds(0.5));
+                await mine.DisposeAsync();
+                Assert.True(mine.ValidUntil - process.TimeProvider.GetTimestamp() < 0);
             }).Ended;
         });
 

@@ -35,9 +35,9 @@ internal sealed class PartitionCommand : RecipeCommand
     private static async Task HoldAsync(
         Shell shell, OwnedShards owned, ShardLease lease, CancellationToken ends)
     {
-        owned.Add(lease);
+        owned.Add(lease.Shard, lease);
         using CancellationTokenRegistration told = lease.Lost.Register(owned.Look);
         await shell.PauseAsync(TimeSpan.Zero, ends);
-        owned.Remove(lease);
+        owned.Remove(lease.Shard);
     }
 }

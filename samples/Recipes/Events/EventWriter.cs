@@ -26,6 +26,16 @@ internal sealed class EventWriter(Stream output, string id)
         }
     }
 
+    /// <summary>Writes an event with a time that the caller has taken inside <see cref="Reserve"/>.</summary>
+    public void WriteAt(double time, RecipeEvent line)
+    {
+        lock (_sync)
+            Put(line with { Id = id, T = time });
+    }
+
+    /// <summary>Keeps other threads from writing, so that the times of the lines stay in order.</summary>
+    public Lock.Scope Reserve() => _sync.EnterScope();
+
     public void WriteObserved(string? leader)
     {
         lock (_sync)
@@ -79,9 +89,10 @@ internal sealed class EventWriter(Stream output, string id)
     {
         lock (_sync)
         {
+            RecipeEvent line = Timed(held, "held", clock);
             TellLoss();
-            if (!held.IsLost)
-                Put(Timed(held, "held", clock));
+            if (_held == held)
+                Put(line);
         }
     }
 

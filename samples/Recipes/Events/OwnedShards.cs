@@ -1,79 +1,77 @@
-using Coordination.Recipes.Partitioning;
-
 namespace Coordination.Samples.Recipes.Events;
 
 /// <summary>
-/// The shards of this process, written at every change. A lost shard is written as released before any other event.
+/// The shards of this process, written at every change. A lost shard is written as released before any other change.
 /// </summary>
 internal sealed class OwnedShards(EventWriter events, TimeProvider clock, bool tellsRenewals)
 {
-    private readonly Lock _sync = new();
-    private readonly SortedDictionary<int, ShardLease> _owned = [];
-    private long _seen;
+    private readonly SortedDictionary<int, ILease> _owned = [];
+    private int[] _told = [];
+    private long _toldUntil;
 
-    public void Add(ShardLease lease)
+    public void Add(int shard, ILease lease)
     {
-        lock (_sync)
+        using (events.Reserve())
         {
-            TellLost();
-            if (!lease.IsHeld)
-                return;
-            _owned[lease.Shard] = lease;
-            TellOwned("owned");
+            _owned.Add(shard, lease);
+            Tell();
         }
     }
 
-    public void Remove(ShardLease lease)
+    public void Remove(int shard)
     {
-        lock (_sync)
+        using (events.Reserve())
         {
-            TellLost();
-            if (!_owned.TryGetValue(lease.Shard, out ShardLease? known) || known != lease)
-                return;
-            _owned.Remove(lease.Shard);
-            Tell("released", [lease.Shard]);
-            TellOwned("owned");
+            _owned.Remove(shard);
+            Tell();
         }
     }
 
     /// <summary>Writes a loss if there is one, and a renewal if asked to.</summary>
     public void Look()
     {
-        lock (_sync)
-        {
-            TellLost();
-            if (tellsRenewals && _owned.Count > 0 && ValidUntil > _seen)
-                TellOwned("held");
-        }
+        using (events.Reserve())
+            Tell();
     }
 
-    private long ValidUntil => _owned.Values.Min(static lease => lease.ValidUntil);
-
-    private void TellLost()
+    // The times are taken before the leases are checked. So a line is true wherever the process is paused.
+    private void Tell()
     {
-        int[] lost = [.. _owned.Values.Where(static lease => !lease.IsHeld).Select(static lease => lease.Shard)];
-        if (lost.Length == 0)
-            return;
+        double now;
+        long validUntil;
+        do
+        {
+            now = EventWriter.Now;
+            validUntil = _owned.Count == 0 ? 0 : _owned.Values.Min(static lease => lease.ValidUntil);
+        }
+        while (TryRemoveLost());
+
+        if (_told.Except(_owned.Keys).ToArray() is { Length: > 0 } released)
+            events.WriteAt(now, new RecipeEvent { Event = "released", Shards = released });
+        if (!_told.SequenceEqual(_owned.Keys))
+            TellOwned("owned", now, validUntil);
+        else if (tellsRenewals && validUntil > _toldUntil)
+            TellOwned("held", now, validUntil);
+    }
+
+    private bool TryRemoveLost()
+    {
+        int[] lost = [.. _owned.Where(static entry => !entry.Value.IsHeld).Select(static entry => entry.Key)];
         foreach (int shard in lost)
             _owned.Remove(shard);
-        Tell("released", lost);
-        TellOwned("owned");
+        return lost.Length > 0;
     }
 
-    // The time is taken first, so that a delay in between can only make the result too early.
-    private void TellOwned(string what)
+    private void TellOwned(string what, double now, long validUntil)
     {
-        double now = EventWriter.Now;
-        _seen = _owned.Count == 0 ? 0 : ValidUntil;
-        events.Write(new RecipeEvent
+        (_told, _toldUntil) = ([.. _owned.Keys], validUntil);
+        events.WriteAt(now, new RecipeEvent
         {
             Event = what,
-            Shards = [.. _owned.Keys],
+            Shards = _told,
             Tokens = [.. _owned.Values.Select(static lease => lease.FencingToken)],
             Until = _owned.Count == 0 || !tellsRenewals
-                ? null : now + clock.GetElapsedTime(clock.GetTimestamp(), _seen).TotalSeconds,
+                ? null : EventWriter.Now + clock.GetElapsedTime(clock.GetTimestamp(), validUntil).TotalSeconds,
         });
     }
-
-    private void Tell(string what, int[] shards) => events.Write(new RecipeEvent { Event = what, Shards = shards });
 }

@@ -32,7 +32,7 @@ internal readonly record struct ClaimedTime(double From, double To, long Token)
         }
 
         if (begun is not null)
-            yield return new ClaimedTime(begun.T, Math.Min(until, process.StoppedAt ?? until), begun.Token);
+            yield return new ClaimedTime(begun.T, EndOfOpenClaim(process, until), begun.Token);
     }
 
     /// <summary>
@@ -62,6 +62,9 @@ internal readonly record struct ClaimedTime(double From, double To, long Token)
         double until = 0;
         foreach (RecipeLine line in process.Lines)
         {
+            // The released sample takes the time of a line after its check, so a pause can date it after its proof.
+            if (process.IsReleased && line.Event is "owned" or "held" && line.T > line.Until)
+                continue;
             int at = Array.IndexOf(line.Shards, shard);
             if (line.Event is "owned" or "held" && at >= 0)
             {
@@ -77,7 +80,7 @@ internal readonly record struct ClaimedTime(double From, double To, long Token)
         }
 
         if (begun is { } last)
-            yield return last with { To = Math.Min(until, process.StoppedAt ?? until) };
+            yield return last with { To = EndOfOpenClaim(process, until) };
     }
 
     /// <summary>At no moment more than so many hold; and where it is one, tokens grow with each.</summary>
@@ -94,4 +97,7 @@ internal readonly record struct ClaimedTime(double From, double To, long Token)
                 Assert.True(claim.Token > sorted[i - 1].Token, $"{claim} follows {sorted[i - 1]}.");
         }
     }
+
+    private static double EndOfOpenClaim(RecipeProcess process, double until) =>
+        process is { IsKilled: true, StoppedAt: { } killedAt } ? Math.Min(until, killedAt) : until;
 }

@@ -133,7 +133,11 @@ internal sealed class Havoc(int seed, Func<int, RecipeProcess> start)
             ? $"; losses were told {late:0.000} s after the last proof at worst." : "."));
 
     /// <summary>All that still run are asked to end; their exit codes.</summary>
-    public async Task<int[]> EndAsync() => await Task.WhenAll(_running.Select(process => process.EndAsync()));
+    public async Task<int[]> EndAsync()
+    {
+        await Task.WhenAll(_all.Select(killed => killed.ExitAsync())); // So that their last lines are read.
+        return await Task.WhenAll(_running.Select(process => process.EndAsync()));
+    }
 
     /// <summary>Does something to a process; answers what undoes it.</summary>
     private async Task<Func<Task>> DoAsync(int victim)

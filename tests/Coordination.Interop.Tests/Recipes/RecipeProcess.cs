@@ -35,6 +35,9 @@ internal sealed class RecipeProcess : IAsyncDisposable
 
     public bool IsKilled { get; private set; }
 
+    /// <summary>Whether it is the sample of the released version.</summary>
+    public bool IsReleased => _process.StartInfo.ArgumentList[0] != AssemblyPath;
+
     public bool HasExited => _process.HasExited;
 
     public IReadOnlyList<RecipeLine> Lines

@@ -223,6 +223,8 @@ internal sealed class ServingState
             return answer;
 
         var delivery = new EventDelivery(this, _overrun);
+        if (_changes.Count > EventBudget.Reserve)
+            delivery.CutOffFlooded(CollectionsMarshal.AsSpan(_changes));
         foreach (ref readonly Change change in CollectionsMarshal.AsSpan(_changes))
         {
             Changes.Add(change);
@@ -304,17 +306,22 @@ internal sealed class ServingState
             || (item.Body is WatchEvent && outbox.EventBytes > connection.MostWaitingBytes);
         if (isTooMuch && item.Body is not CloseReason)
         {
-            connection.IsOverrun = true; // Its own delivery cuts it off: this code may run in a loop over its watches.
-            Rouse(connection);
+            CutOff(connection);
             return;
         }
 
         outbox.Add(item);
-        if (outbox.IsScheduled)
-            return;
+        Schedule(connection);
+    }
 
-        outbox.IsScheduled = true;
-        _woken.Add(connection);
+    /// <summary>
+    /// Drops all later items of a connection. Its own delivery closes it: the caller may be in a loop over its watches.
+    /// </summary>
+    public void CutOff(EnsembleConnection connection)
+    {
+        connection.IsOverrun = true;
+        Rouse(connection);
+        Schedule(connection);
     }
 
     /// <summary>Resumes the delivery of a connection that is over, although its sink has no room.</summary>
@@ -346,4 +353,12 @@ internal sealed class ServingState
 
     /// <inheritdoc cref="WokenConnections.WakeTogether" />
     public void WakeTogether(EnsembleConnection? woken) => _woken.WakeTogether(woken);
+
+    private void Schedule(EnsembleConnection connection)
+    {
+        if (connection.Outbox.IsScheduled)
+            return;
+        connection.Outbox.IsScheduled = true;
+        _woken.Add(connection);
+    }
 }

@@ -1,4 +1,5 @@
 using Coordination.Ensemble.Connections;
+using Coordination.Tree.Commands;
 using Coordination.Tree.Security;
 using Coordination.Tree.Watches;
 
@@ -10,18 +11,24 @@ namespace Coordination.Ensemble.Watches;
 internal readonly struct EventDelivery(ServingState state, Stack<EnsembleConnection> overrun)
     : IWatchReceiver<EnsembleConnection>
 {
+    /// <summary>Cuts off the watchers for which the changes of a command would fire too many events.</summary>
+    public void CutOffFlooded(ReadOnlySpan<Change> changes)
+    {
+        foreach (EnsembleConnection watcher in
+            EventForecast.FindFlooded(state.Watches, changes, state.WaitingEvents.Most))
+        {
+            Refuse(watcher);
+            state.Watches.DisarmAll(watcher);
+        }
+    }
+
     public void Fire(EnsembleConnection watcher, WatchEvent change, IReadOnlyList<Acl>? acl)
     {
         if (!MayLearn(watcher.Caller, acl))
             return;
         state.Counters.Events++;
         if (!watcher.IsOverrun && !watcher.Outbox.HasBudgetFor(1))
-        {
-            state.Refusals.AddWatcher("waiting events", state.WaitingEvents.Most);
-            state.WaitingEvents.ExceededAt = state.Tree.LastZxid;
-            watcher.IsOverrun = true;
-        }
-
+            Refuse(watcher);
         state.Enqueue(watcher, new OutboundItem(change));
         if (watcher.IsOverrun)
             overrun.Push(watcher);
@@ -29,4 +36,11 @@ internal readonly struct EventDelivery(ServingState state, Stack<EnsembleConnect
 
     public static bool MayLearn(Identities caller, IReadOnlyList<Acl>? acl) =>
         acl is null || ReferenceEquals(acl, Acl.Open) || AclRules.Allows(acl, Permissions.Read, caller);
+
+    private void Refuse(EnsembleConnection watcher)
+    {
+        state.Refusals.AddWatcher("waiting events", state.WaitingEvents.Most);
+        state.WaitingEvents.ExceededAt = state.Tree.LastZxid;
+        state.CutOff(watcher);
+    }
 }

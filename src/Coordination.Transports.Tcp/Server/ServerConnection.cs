@@ -175,7 +175,8 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
 
     public void OnCutOff(int bytes)
     {
-        if (_server.Lines.SlowReader.IsDue(out long omitted))
+        // If nothing waits, the client is not slow. The ensemble logs the reason then.
+        if (bytes > 0 && _server.Lines.SlowReader.IsDue(out long omitted))
             Log.SlowReader(_server.Logger, Peer, Session, bytes, omitted);
         Abort();
     }

@@ -145,6 +145,13 @@ public sealed class WatchTable<TWatcher>
         return false;
     }
 
+    /// <summary>Shortens a path to that of its parent. Returns the watches there; null if there are none.</summary>
+    internal WatchedPath<TWatcher>? MoveToParent(ref ReadOnlySpan<char> path)
+    {
+        path = ParentOf(path);
+        return _pathsBySpan.TryGetValue(path, out WatchedPath<TWatcher>? watched) ? watched : null;
+    }
+
     private WatchKinds ArmedAt(TWatcher watcher, ReadOnlySpan<char> path) =>
         _pathsBySpan.TryGetValue(path, out WatchedPath<TWatcher>? watched) && watcher.Find(watched) is { } watch
             ? watch.Kinds
@@ -219,8 +226,7 @@ public sealed class WatchTable<TWatcher>
         ReadOnlySpan<char> rest = change.Path.Value;
         while (rest.Length > 1)
         {
-            rest = ParentOf(rest);
-            if (!_pathsBySpan.TryGetValue(rest, out WatchedPath<TWatcher>? ancestor) || ancestor.RecursiveCount == 0)
+            if (MoveToParent(ref rest) is not { RecursiveCount: > 0 } ancestor)
                 continue;
             foreach (Watch<TWatcher> watch in ancestor.Watches)
             {

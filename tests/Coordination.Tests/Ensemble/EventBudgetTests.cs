@@ -32,10 +32,10 @@ public sealed class EventBudgetTests
     [Theory, InlineData(Share, null), InlineData(Share + 1, CloseReason.Disconnected)]
     public void Watchers_are_cut_off_past_it(int znodes, CloseReason? closed)
     {
-        ClientUnderTest owner = Own("/a", znodes);
-        Watch("/a", _watchers);
+        ClientUnderTest[] owners = [Own("/a", Share / 2), Own("/b", znodes - (Share / 2))];
+        Watch("/", _watchers);
 
-        End(owner);
+        End(owners);
         _world.Time.Pass(TimeSpan.FromSeconds(1), step: TimeSpan.FromMilliseconds(100));
 
         Assert.All(_watchers, each => Assert.Equal((Share, closed), (each.Sink.Events.Count, each.Sink.Closed)));
@@ -61,12 +61,74 @@ public sealed class EventBudgetTests
     [Fact]
     public void The_rest_of_the_command_fires_nothing_for_a_watcher_that_is_cut_off()
     {
-        ClientUnderTest owner = Own("/a", 2 * Share);
+        ClientUnderTest[] owners = [Own("/a", Share), Own("/b", Share)];
+        Watch("/", _watchers);
+
+        End(owners);
+
+        Assert.Equal(Watchers * (Share + 1), State.Counters.Events);
+    }
+
+    [Theory]
+    [InlineData("/", AddWatchMode.PersistentRecursive)]
+    [InlineData("/a", AddWatchMode.PersistentRecursive)]
+    [InlineData("/a", AddWatchMode.Persistent)]
+    public void A_command_that_exceeds_it_alone_fires_nothing(string path, AddWatchMode mode)
+    {
+        ClientUnderTest owner = Own("/a", Share + 1);
+        foreach (ClientUnderTest watcher in _watchers)
+            watcher.Call(new AddWatchRequest(path, mode));
+
+        End(owner);
+        _world.Time.Pass(TimeSpan.FromSeconds(1), step: TimeSpan.FromMilliseconds(100));
+
+        Assert.Equal(0, State.Counters.Events);
+        Assert.All(_watchers, static each => Assert.Equal(CloseReason.Disconnected, each.Sink.Closed));
+        Assert.Single(_log.Lines, static line => line.Id == EventIds.TooMany);
+    }
+
+    [Fact]
+    public void A_watcher_of_a_smaller_part_of_such_a_command_gets_all_its_events()
+    {
+        ClientUnderTest owner = Own("/a", Share + 1), bystander = _world.Connect();
+        Fill(owner, "/b", Share);
         Watch("/a", _watchers);
+        Watch("/b", bystander);
 
         End(owner);
 
-        Assert.Equal(Watchers * (Share + 1), State.Counters.Events);
+        Assert.Equal((Share, null), (bystander.Sink.Events.Count, bystander.Sink.Closed));
+    }
+
+    [Fact]
+    public void Only_events_that_would_be_sent_are_forecast()
+    {
+        ClientUnderTest owner = Own("/a", Share), other = _world.Connect();
+        Fill(owner, "/hidden", 2 * Share, [new Acl(Permissions.Admin, AuthId.Anyone)]);
+        Watch("/", _watchers);
+        Watch("/a", _watchers);
+        other.Call(new AddWatchRequest("/", AddWatchMode.Persistent));
+        other.Call(new ExistsRequest("/a", Watch: true));
+
+        End(owner);
+
+        Assert.All(_watchers, static each => Assert.Equal((Share, null), (each.Sink.Events.Count, each.Sink.Closed)));
+        Assert.Null(other.Sink.Closed);
+    }
+
+    /// <summary>The zxid of the answer would make it arm its watch past the events that it has not got.</summary>
+    [Fact]
+    public void A_watcher_that_floods_itself_gets_no_answer()
+    {
+        ClientUnderTest writer = Own("/a", Share);
+        Watch("/a", [writer, .. _watchers]);
+        int answers = writer.Sink.Answers.Count;
+
+        writer.Send(new MultiRequest([.. Enumerable.Range(0, Share).Select(i => new DeleteRequest($"/a/{i}", -1))]));
+        Assert.Null(_watchers[0].TryExecute<GetDataRequest, GetDataResponse>(new GetDataRequest("/a")));
+        _world.Time.RunPosted();
+
+        Assert.Equal((answers, CloseReason.Disconnected), (writer.Sink.Answers.Count, writer.Sink.Closed));
     }
 
     [Fact]
@@ -163,12 +225,17 @@ public sealed class EventBudgetTests
             watcher.Call(new AddWatchRequest(path, AddWatchMode.PersistentRecursive));
     }
 
+    private static void Fill(ClientUnderTest owner, string parent, int ephemerals, IReadOnlyList<Acl>? acl = null)
+    {
+        owner.Create(parent);
+        for (int i = 0; i < ephemerals; i++)
+            owner.Create($"{parent}/{i}", mode: CreateMode.Ephemeral, acl: acl);
+    }
+
     private ClientUnderTest Own(string parent, int ephemerals)
     {
         ClientUnderTest owner = _world.Connect();
-        owner.Create(parent);
-        for (int i = 0; i < ephemerals; i++)
-            owner.Create($"{parent}/{i}", mode: CreateMode.Ephemeral);
+        Fill(owner, parent, ephemerals);
         return owner;
     }
 

@@ -19,11 +19,12 @@ internal static class PingReceipt
         return writer.EndFrame(start);
     }
 
-    /// <param name="frame">The frame, which contains at least a header.</param>
+    /// <param name="frame">The frame without its length.</param>
     /// <param name="number">The number of the ping.</param>
     public static DecodeFault Read(ReadOnlySpan<byte> frame, out int number)
     {
-        var reader = new JuteReader(frame[ReplyHeader.Length..]);
+        var reader = new JuteReader(frame);
+        _ = ReplyHeader.Read(ref reader);
         number = reader.ReadInt32();
         return reader.Fault;
     }

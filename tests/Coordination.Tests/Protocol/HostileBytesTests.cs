@@ -103,6 +103,7 @@ public sealed class HostileBytesTests
         _ = RefusedRequest.Read(frame, dialect, limits);
         faults += Refused(HandshakeCodec.Read(frame, out ConnectFrame _));
         faults += Refused(HandshakeCodec.Read(frame, out ConnectAnswerFrame _));
+        faults += Refused(PingReceipt.Read(frame, out _));
         faults += Refused(AnswerDecoder.ReadEvent(frame, limits, out _));
         faults += Refused(AnswerDecoder.ReadAnswer(frame, dialect, limits, new AskedRequest(op, operations), out _));
         faults += FrameScanner.Scan(frame, limits.MaxFrameBytes, out _) == FrameStatus.Complete ? 0 : 1;

@@ -1,5 +1,9 @@
+using Coordination.Ensemble;
 using Coordination.Ensemble.Connections;
 using Coordination.Requests;
+using Coordination.Tests.Client.Scripted;
+using Coordination.Transports;
+using Coordination.Transports.Raft.Replicas;
 using Coordination.Tree.Commands;
 
 namespace Coordination.Tests.Ensemble;
@@ -88,9 +92,63 @@ public sealed class WaitingPingsTests
         }
     }
 
+    [Fact]
+    public void A_client_tries_another_server_when_the_receipts_are_used_up()
+    {
+        RemoteServer[] servers = [new(_world.Ensemble), new(_world.Ensemble)];
+        var client = CoordinationClient.Start(servers, new() { TimeProvider = _world.Time, Random = new Random(1) });
+        _world.Time.RunPosted();
+        _world.Log.Commit(_world.Ensemble);
+        ICoordinationSession session = client.Session;
+
+        Task created = client.CreateAsync("/mine").AsTask();
+        for (int i = 0; i < 1_000 && servers[1].Connections == 0; i++)
+        {
+            _world.Pass(100);
+            CommitOther();
+        }
+
+        Assert.Equal([(1, WaitingPings.MostReceipts), (1, 0)], servers.Select(one => (one.Connections, one.Receipts)));
+        Assert.False(created.IsCompleted);
+        while (_world.Log.ProposedCount > 0)
+            _world.Log.Commit(_world.Ensemble);
+        Assert.True(created.IsCompletedSuccessfully);
+        Assert.Same(session, client.Session);
+    }
+
     private void CommitOther()
     {
         _other.Send(Write);
         _world.Log.CommitLast(_world.Ensemble);
+    }
+
+    /// <summary>Makes its client send pings, as over TCP.</summary>
+    private sealed class RemoteServer(CoordinationEnsemble ensemble) : ITransport
+    {
+        public int Connections { get; private set; }
+
+        public int Receipts { get; private set; }
+
+        public ITransportConnection Open(IConnectionSink sink)
+        {
+            Connections++;
+            return new Connection(this, new ReplicaTransport(ensemble), sink);
+        }
+
+        private sealed class Connection(RemoteServer server, ITransport inner, IConnectionSink sink)
+            : RelayedConnection(inner, sink), IConnectionSink
+        {
+            public override void Send<T>(in RequestHeader header, in T request) => Inner.Send(header, request);
+
+            public override bool TryProveAlive() => false;
+
+            public override void OnEvent(WatchEvent change) => Sink.OnEvent(change);
+
+            void IConnectionSink.OnReceipt(int xid)
+            {
+                server.Receipts++;
+                Sink.OnReceipt(xid);
+            }
+        }
     }
 }

@@ -278,6 +278,7 @@ internal sealed class CoreActor(
 
     private void TakeOutputs()
     {
+        _notices.TellUnknownLeader();
         while (core.TryTake(out RaftOutput? output))
             Route(output);
     }

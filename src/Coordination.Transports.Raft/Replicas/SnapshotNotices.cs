@@ -26,6 +26,8 @@ internal sealed class SnapshotNotices(
     private readonly Dictionary<byte, (PeerMessage.SnapshotNotice Notice, long Tick)> _heard = [];
     private readonly Dictionary<byte, long> _lostAt = []; // In ticks, until the peer's next ping.
     private IncomingSnapshot? _told; // The progress at the last notice.
+    private PeerMessage.SnapshotNotice? _notice; // The last one; null if no snapshot was coming then.
+    private byte _toldLeader;
     private long _ticks;
 
     /// <summary>See <see cref="RaftInput.SnapshotReady"/>.</summary>
@@ -38,21 +40,35 @@ internal sealed class SnapshotNotices(
     /// <summary>Tells the voters of the snapshot that this replica receives, if any.</summary>
     public void Tick()
     {
-        if (++_ticks % TicksBetweenNotices != 0 || parts.Receiver.Incoming is not { } incoming
-            || incoming.Index <= core.Commit)
+        if (++_ticks % TicksBetweenNotices != 0)
+            return;
+        (_notice, _toldLeader) = (null, 0);
+        if (parts.Receiver.Incoming is not { } incoming || incoming.Index <= core.Commit)
             return;
         bool hasStopped = incoming.HasStalled(time)
             || (IsGone(incoming.Sender) && incoming == _told && !incoming.IsComplete);
         _told = incoming;
-        var notice = new PeerMessage.SnapshotNotice(incoming.Index, hasStopped ? (byte)0 : incoming.Sender);
+        _notice = new PeerMessage.SnapshotNotice(incoming.Index, hasStopped ? (byte)0 : incoming.Sender);
         foreach (byte voter in core.Members.Voters)
         {
             if (voter != self)
-                parts.Peers.Send(voter, notice);
+                parts.Peers.Send(voter, _notice);
         }
 
+        TellUnknownLeader();
+    }
+
+    /// <summary>
+    /// Sends the last notice to a leader that became a voter while this replica was away. Call it before the core's
+    /// answers leave: the first one makes a leader without a notice send its own snapshot.
+    /// </summary>
+    public void TellUnknownLeader()
+    {
+        if (_notice is null || core.Leader == _toldLeader)
+            return;
+        _toldLeader = core.Leader;
         if (core.Leader != 0 && core.Leader != self && !core.Members.Voters.Contains(core.Leader))
-            parts.Peers.Send(core.Leader, notice); // It became a voter while this replica was away.
+            parts.Peers.Send(core.Leader, _notice);
     }
 
     public void OnNotice(byte peer, PeerMessage.SnapshotNotice notice)

@@ -12,6 +12,7 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 public sealed class FormerLeaderTransferTests
 {
     private const int Part = 1 << 20;
+    private const byte Newcomer = 4;
 
     /// <summary>With 60 writes, both other members take a newer snapshot in each term.</summary>
     [Theory, InlineData(0), InlineData(60)]
@@ -44,6 +45,25 @@ public sealed class FormerLeaderTransferTests
         world.Network.Break(away, former);
         await world.PassAsync(4_000);
 
+        await CheckCaughtUpAsync(world, away, transfers: 1);
+    });
+
+    /// <summary>The leader changes at each of the four ticks between two notices.</summary>
+    [Theory, InlineData(0), InlineData(50), InlineData(100), InlineData(150)]
+    public Task A_leader_that_the_receiver_does_not_know_as_a_voter_gets_a_notice_in_time(int laterMs) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte away) = await BeginAsync(simulation, replacesThird: true);
+        await world.PassAsync(laterMs);
+        bool isTold = false;
+        world.Network.Sent = (_, to, message) => isTold |= to == Newcomer && message is PeerMessage.SnapshotNotice;
+
+        await ChangeLeaderAsync(world);
+
+        Assert.Equal(Newcomer, world.Leader);
+        Assert.DoesNotContain(Newcomer, world.VotersOf(away));
+        Assert.True(isTold);
+        await world.PassAsync(4_000);
         await CheckCaughtUpAsync(world, away, transfers: 1);
     });
 
@@ -185,13 +205,22 @@ public sealed class FormerLeaderTransferTests
 
     /// <summary>Returns when two parts have arrived.</summary>
     private static async Task<(MemberWorld World, byte Away)> BeginAsync(
-        Simulation simulation, bool reachesOnlyLeader = false)
+        Simulation simulation, bool reachesOnlyLeader = false, bool replacesThird = false)
     {
         var world = new MemberWorld(simulation);
         await world.StartThreeAsync();
         byte away = (byte)((world.Leader % 3) + 1);
         byte third = (byte)((away % 3) + 1);
         await world.StopAsync(away);
+        if (replacesThird)
+        {
+            world.Start(Newcomer, 1, 2, 3, Newcomer);
+            await world.AddAsync(Newcomer, over: world.Leader);
+            await world.RemoveAsync(third, over: world.Leader);
+            await world.StopAsync(third);
+            third = Newcomer;
+        }
+
         await using CoordinationClient client = await world.ConnectAsync("filler", world.Leader);
         for (int i = 0; i < 110 || world.SnapshotsOf(world.Leader)[0].Index < world.SnapshotsOf(third)[0].Index; i++)
             await client.CreateAsync($"/z{i}", new byte[i < 12 ? 1_000_000 : 0]);

@@ -1,6 +1,8 @@
 using Coordination.Recipes.Queues;
+using Coordination.Requests;
 using Coordination.Tests.Client;
 using Coordination.Tests.Client.Scripted;
+using Coordination.Work;
 
 namespace Coordination.Tests.Recipes.Queues;
 
@@ -132,15 +134,77 @@ public sealed class BacklogTests
         Assert.Equal(4, Work());
     }
 
+    /// <summary>The second take orders the backlog, so the clock is set back before or after that.</summary>
+    [Theory, InlineData(1), InlineData(2)]
+    public void An_item_waits_again_while_the_clock_is_set_back(int takenBefore)
+    {
+        var clock = new ShiftedClock(_world.Clock);
+        DistributedQueue queue = _world.Connect(options => options.TimeProvider = clock).Queue(Path);
+        for (byte i = 4; i <= 6; i++)
+            Put(i, priority: -1, delayMs: 100);
+        _world.Clock.PassMs(100);
+        for (int i = 0; i < takenBefore; i++)
+            Assert.Equal(4 + i, Work(queue));
+
+        clock.Shift = TimeSpan.FromHours(-1);
+        Assert.Equal((1, 2), (Work(queue), Work(queue)));
+
+        clock.Shift = TimeSpan.Zero;
+        Assert.Equal(4 + takenBefore, Work(queue));
+    }
+
+    [Theory, InlineData(true, true), InlineData(true, false), InlineData(false, true), InlineData(false, false)]
+    public void A_take_without_an_answer_gets_its_item_once(bool hasArrived, bool isReplayed)
+    {
+        var link = new ObstructedTransport(_counts);
+        var breakable = new BreakableTransport(link, isReplayed);
+        CoordinationClient client = _world.ConnectOver(breakable);
+        DistributedQueue queue = client.Queue(Path);
+        Work(queue);
+        link.LosesAnswer = static request => request is MultiRequest;
+        link.Holds = request => !hasArrived && request is MultiRequest;
+        ValueTask<QueueItem> taking = queue.TakeAsync();
+        _world.Clock.RunPosted();
+        Assert.Equal((false, 1), (taking.IsCompleted, _counts.Lists));
+
+        link.LosesAnswer = link.Holds = null;
+        breakable.Break();
+        _world.Clock.RunPosted();
+        _world.PassUntilConnected(client);
+
+        QueueItem item = _world.Finish(taking);
+        Assert.Equal((2, 1), (item.Data.Span[0], item.Attempt));
+        Assert.True(_world.Finish(item.CompleteAsync()));
+        Assert.Equal(3, Work(queue));
+        Assert.Empty(Names());
+    }
+
     private string[] Names() => [.. _world.Finish(_other.GetChildrenAsync(Path)).Names.Order(StringComparer.Ordinal)];
 
     private void Put(byte value, int priority = 0, int delayMs = 0) => _world.Finish(_other.Queue(Path).PutAsync(
         new[] { value }, new PutOptions { Priority = priority, Delay = TimeSpan.FromMilliseconds(delayMs) }));
 
-    private int Work()
+    private int Work(DistributedQueue? queue = null)
     {
-        QueueItem item = _world.Finish(_queue.TakeAsync());
+        QueueItem item = _world.Finish((queue ?? _queue).TakeAsync());
         Assert.True(_world.Finish(item.CompleteAsync()));
         return item.Data.Span[0];
+    }
+
+    /// <summary>Shifts the wall clock, but neither timestamps nor timers.</summary>
+    private sealed class ShiftedClock(ManualClock inner) : TimeProvider, IWorkScheduler
+    {
+        public TimeSpan Shift { get; set; }
+
+        public override long TimestampFrequency => inner.TimestampFrequency;
+
+        public override DateTimeOffset GetUtcNow() => inner.GetUtcNow() + Shift;
+
+        public override long GetTimestamp() => inner.GetTimestamp();
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            inner.CreateTimer(callback, state, dueTime, period);
+
+        public void Post(IThreadPoolWorkItem item) => inner.Post(item);
     }
 }

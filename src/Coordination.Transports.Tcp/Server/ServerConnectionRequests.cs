@@ -51,9 +51,6 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
     /// <summary>The memory of the requests that are not taken yet.</summary>
     public int UntakenBytes { get; set; }
 
-    // The length, the xid and the operation of a ping of this library's client.
-    private static ReadOnlySpan<byte> PingHead => [0, 0, 0, 12, 0xff, 0xff, 0xff, 0xfe, 0, 0, 0, (byte)OpCode.Ping];
-
     /// <summary>Counts the memory of requests and answers; false if the server has no room for it.</summary>
     public bool TryCountBytes() => server.Buffers.TryCount(ref _share, UntakenBytes + _bytes + sends.HeldBytes);
 
@@ -76,7 +73,7 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
     /// </summary>
     public bool HasRoomForPing(ReadOnlySpan<byte> received) => KnowsReceipts
         && Count < server.Options.MaxOutstanding + WaitingPings.MostReceipts
-        && PingHead.StartsWith(received[..Math.Min(received.Length, PingHead.Length)]);
+        && PingFrame.MayBegin(received);
 
     /// <summary>Counts a ping, and returns its number for a <see cref="PingReceipt"/>.</summary>
     public int NumberPing() => unchecked(++_pings);

@@ -77,7 +77,7 @@ internal sealed class Exchanges(
         Settle();
         if (core.Leader == 0 && core.Members.IsVoter(self))
             return;
-        PeerMessage.Ping ping = MakePing(core) with { SentAt = now };
+        PeerMessage.Ping ping = MakePing(core, now);
         bool follows = core.Leader != 0 && core.Leader != self;
         if (!follows)
             Prove(core, core.Commit); // This replica may be a quorum by itself.
@@ -92,7 +92,8 @@ internal sealed class Exchanges(
         }
     }
 
-    public PeerMessage.Ping MakePing(RaftCore core) => new(core.Term, Now, level, Serves: !ensemble.IsSuspended);
+    public PeerMessage.Ping MakePing(RaftCore core, long? now = null) =>
+        new(core.Term, now ?? Now, level, Serves: !ensemble.IsSuspended);
 
     /// <summary>Whether this replica may confirm the term of another one.</summary>
     public bool MayAnswer(RaftCore core, byte peer, PeerMessage.Ping ping) =>

@@ -27,7 +27,9 @@ internal sealed class SessionPreparation(
     /// <summary>The most znodes that one transaction deletes.</summary>
     private const int MostDeletions = 500;
 
-    /// <summary>The most bytes of a transaction. A replica takes one of 16 KiB even while its log is full.</summary>
+    /// <summary>
+    /// The most bytes of a transaction. It is below <c>EnsembleLimits.SmallWriteBytes</c>, so a full log takes it.
+    /// </summary>
     private const int MostBytes = 16_000;
 
     /// <summary>The bytes of a deletion beside its path: a MultiHeader, a length and a version.</summary>

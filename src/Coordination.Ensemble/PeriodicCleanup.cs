@@ -58,7 +58,7 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
             Log.Failed(_logger, level, failure, _state.Options.Name);
     }
 
-    /// <summary>Expires the sessions that were silent for too long, and logs the warnings of the tree.</summary>
+    /// <summary>Expires silent sessions, confirms waiting pings, and logs the warnings of the tree.</summary>
     private void Tick()
     {
         _due.Clear();
@@ -66,6 +66,7 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
         _refusals.Clear();
         bool wasPaused;
         long writers;
+        EnsembleConnection? woken;
         lock (_state.Gate)
         {
             wasPaused = _state.Sessions.Tick(_time.GetTimestamp(), _due);
@@ -79,8 +80,11 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
                 _quotas.Add(warning);
             _state.Refusals.TakeDue(_refusals);
             writers = _state.Refusals.TakeDueWriters();
+            _state.Pings.Tick();
+            woken = _state.TakeWoken();
         }
 
+        _state.Wake(woken);
         TellFailure();
         if (wasPaused)
             Log.Paused(_logger, _state.Options.Name);

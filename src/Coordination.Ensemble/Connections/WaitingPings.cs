@@ -4,8 +4,8 @@ namespace Coordination.Ensemble.Connections;
 /// <remarks>
 /// Answers keep their order, so a client hears nothing while its write waits for a busy log. It would take the server
 /// for dead, and send the write again on a new connection. That adds to the load, until sessions are lost. A receipt
-/// proves the session as the answer would. It is given only when the log hands back a command of this replica, so
-/// clients still leave a replica that is stuck.
+/// proves the session as the answer would. It is given when the log hands back a command of this replica, or if no
+/// other replica could do better. So clients still leave a replica that is stuck by itself.
 /// </remarks>
 internal sealed class WaitingPings(ServingState state)
 {
@@ -20,13 +20,23 @@ internal sealed class WaitingPings(ServingState state)
 
     public bool IsEmpty => _xids.Count == 0;
 
+    /// <summary>Whether there is no other replica, or none can commit now. It must wait for no lock.</summary>
+    public Func<bool> IsMoveUseless { get; set; } = static () => false;
+
     /// <summary>Notes a ping that has counted as a sign of life.</summary>
     public void Add(EnsembleConnection connection, int xid) => _xids[connection] = xid;
 
     /// <summary>Forgets a closed connection.</summary>
     public void Remove(EnsembleConnection connection) => _xids.Remove(connection);
 
-    /// <summary>Gives the receipts, as the log has made progress.</summary>
+    /// <summary>Gives the receipts if the clients would gain nothing by leaving.</summary>
+    public void Tick()
+    {
+        if (!IsEmpty && IsMoveUseless())
+            Confirm();
+    }
+
+    /// <summary>Gives the receipts for all pings that wait.</summary>
     public void Confirm()
     {
         if (!state.MayAnswer)

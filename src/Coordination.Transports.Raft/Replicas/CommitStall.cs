@@ -7,19 +7,25 @@ namespace Coordination.Transports.Raft.Replicas;
 /// A member whose disk hangs still answers heartbeats. So a leader can keep its majority for days, and commit nothing.
 /// The clients of its followers ask for sessions again and again, and give up. A follower forgets such commands, so its
 /// own limits do not bound the leader's log. The leader takes no more of them instead, and the followers repeat those
-/// that still matter. Only the core's thread uses this class.
+/// that still matter. Only the core's thread changes this class.
 /// </remarks>
 internal sealed class CommitStall(RaftCore core)
 {
     /// <summary>The ticks without a commit after which a leader ignores forwarded commands: 10 s by default.</summary>
     public const int LongTicks = 10 * Standing.PatienceTicks;
 
+    // A healthy cluster commits an entry in far less time: this is 200 ms by default.
+    private const int ShortTicks = 4;
+
     private long _commit;
     private long _ticks;
 
+    /// <summary>Whether the writes of all replicas wait behind an uncommitted entry. Any thread may ask.</summary>
+    public bool HasBegun => Volatile.Read(ref _ticks) >= ShortTicks;
+
     public bool IsLong => HasLasted(LongTicks);
 
-    /// <summary>Whether it has lasted for 2 s, by default. Clients that write will soon leave their server.</summary>
+    /// <summary>Whether it has lasted for 2 s, by default. Third-party writers will soon leave their server.</summary>
     public bool EndangersSessions => HasLasted(2 * Standing.PatienceTicks);
 
     public void Tick()

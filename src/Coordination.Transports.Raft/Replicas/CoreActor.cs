@@ -72,6 +72,9 @@ internal sealed class CoreActor(
         .. core.Role == RaftRole.Leader ? exchanges.Figures(core, _syncs.Count) : [],
     ];
 
+    /// <inheritdoc cref="CommitStall.HasBegun" />
+    public bool HasStalled => _stall.HasBegun;
+
     protected override bool IsBrief => true;
 
     protected override bool MayBlock => false;

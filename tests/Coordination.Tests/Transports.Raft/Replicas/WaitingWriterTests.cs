@@ -50,6 +50,68 @@ public sealed class WaitingWriterTests
         await world.StopAllAsync();
     });
 
+    [Theory, InlineData(0), InlineData(1), InlineData(3)]
+    public Task It_keeps_its_session_while_all_disks_hang(int peers) => Simulation.RunAsync(1, async simulation =>
+    {
+        TimeSpan latency = TimeSpan.Zero;
+        var world = new MemberWorld(simulation);
+        byte[] ids = peers == 3 ? [1, 2, 3] : [1];
+        foreach (byte id in ids)
+        {
+            world.WritesOn = new DiskQueue(simulation.TimeProvider, () => latency);
+            world.Start(id, ids[..peers]);
+        }
+
+        await world.PassAsync(5_000);
+        SlowLink[] links = [.. ids.Select(id => LinkTo(simulation, world, id))];
+        CoordinationClient[] clients = await Task.WhenAll(
+            links.Select(async link => await CoordinationClient.ConnectAsync(link, OptionsOf(simulation))));
+
+        latency = TimeSpan.FromSeconds(40);
+        Task<Stat>[] writes = [.. clients.Select(client => client.SetAsync("/", "new"u8.ToArray()).AsTask())];
+        await world.PassAsync(39_000);
+        latency = TimeSpan.Zero;
+
+        Assert.DoesNotContain(writes, static write => write.IsCompleted);
+        await Task.WhenAll(writes);
+        await world.PassAsync(20_000);
+        Assert.All(links, static link => Assert.Equal(1, link.Connections));
+        foreach (CoordinationClient client in clients)
+            await client.DisposeAsync();
+        await world.StopAllAsync();
+    });
+
+    [Theory, InlineData(1), InlineData(2), InlineData(3)]
+    public Task It_is_not_held_up_by_a_replica_if_only_that_disk_hangs(byte slow) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        TimeSpan latency = TimeSpan.Zero;
+        var world = new MemberWorld(simulation);
+        for (byte id = 1; id <= 3; id++)
+        {
+            world.WritesOn = id == slow ? new DiskQueue(simulation.TimeProvider, () => latency) : null;
+            world.Start(id, 1, 2, 3);
+        }
+
+        await world.PassAsync(5_000);
+        CoordinationClient client = await CoordinationClient.ConnectOverAnyAsync(
+            [LinkTo(simulation, world, slow), LinkTo(simulation, world, (byte)((slow % 3) + 1))],
+            OptionsOf(simulation));
+
+        latency = TimeSpan.FromSeconds(40);
+        for (int i = 0; i < 200; i++)
+        {
+            long began = simulation.TimeProvider.GetTimestamp();
+            await client.SetAsync("/", "new"u8.ToArray());
+            Assert.InRange(simulation.TimeProvider.GetElapsedTime(began).TotalSeconds, 0, 4);
+        }
+
+        latency = TimeSpan.Zero;
+        await client.DisposeAsync();
+        await world.PassAsync(40_000);
+        await world.StopAllAsync();
+    });
+
     private static SlowLink LinkTo(Simulation simulation, MemberWorld world, byte id) =>
         new(world.TransportOf(id), simulation.TimeProvider, bytesPerSecond: 1e7) { PassesReceipts = true };
 

@@ -1,5 +1,6 @@
 using Coordination.Internal;
 using Coordination.Recipes.Internal;
+using Coordination.Work;
 
 namespace Coordination.Recipes.Naming.Choosing;
 
@@ -41,7 +42,8 @@ internal sealed class FailureLedger(ResolverOptions options)
         if (_failures.Count < options.MostFailures && !isOnProbation)
             return false;
         _failures.Clear();
-        (_length, _until) = (_next, now + _next);
+        _length = _next.Finite();
+        _until = now + _length;
         _next = _next > options.MaxQuarantine / 2 ? options.MaxQuarantine : 2 * _next;
         return true;
     }

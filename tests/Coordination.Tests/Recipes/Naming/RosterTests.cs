@@ -217,6 +217,22 @@ public sealed class RosterTests
     }
 
     [Fact]
+    public void In_an_endless_quarantine_the_instance_that_failed_first_is_chosen()
+    {
+        TimeSpan never = TimeSpan.MaxValue;
+        var roster = new Roster(new ResolverOptions { Quarantine = never, MaxQuarantine = never });
+        roster.Change(old: null, One("a"), default);
+        roster.Change(old: null, One("b"), default);
+
+        Quarantine(roster, "a", Second);
+        Quarantine(roster, "b", 2 * Second);
+        Assert.Equal(["a"], Chosen(roster, 3 * Second));
+        Quarantine(roster, "a", 4 * Second);
+
+        Assert.Equal(["b"], Chosen(roster, TimeSpan.FromDays(10_000)));
+    }
+
+    [Fact]
     public void Failures_within_the_window_lead_to_quarantines_that_grow()
     {
         var ledger = new FailureLedger(new ResolverOptions());

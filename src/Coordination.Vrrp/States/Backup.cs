@@ -91,7 +91,8 @@ internal static class Backup
     {
         if (memory.Config.PreemptDelay == TimeSpan.Zero || IsReady(memory))
             return;
-        TimeSpan delayed = memory.Now + memory.Config.PreemptDelay;
+        TimeSpan delay = memory.Config.PreemptDelay;
+        TimeSpan delayed = memory.Now < TimeSpan.MaxValue - delay ? memory.Now + delay : TimeSpan.MaxValue;
         TimeSpan preemptAt = memory.PreemptAt ?? (delayed > memory.Timer ? delayed : memory.Timer);
         memory.PreemptAt = preemptAt;
         memory.ActiveInterval = heard.Interval;

@@ -31,6 +31,15 @@ public sealed class PreemptDelayTests
     }
 
     [Fact]
+    public void With_an_endless_delay_only_a_silent_router_is_replaced()
+    {
+        RouterUnderTest router = RouterUnderTest.Backup(Patient with { PreemptDelay = TimeSpan.MaxValue });
+
+        Assert.Equal("", HearEachSecond(router, priority: 50, seconds: 100));
+        Assert.Equal("send 100, take, Active", router.Run((2 * Second) + RouterUnderTest.Skew));
+    }
+
+    [Fact]
     public void A_short_delay_does_not_hasten_the_takeover()
     {
         RouterUnderTest router = RouterUnderTest.Backup(Patient with { PreemptDelay = Tick });

@@ -28,11 +28,12 @@ internal static class OwnTime
     }
 
     /// <summary>
-    /// Creates a source that is cancelled after a time. Only code of the library may register on its token.
+    /// Creates a source that is cancelled after a time of any length. Only code of the library may register on its
+    /// token.
     /// </summary>
     public static CancellationTokenSource CancelledAfter(this TimeProvider clock, TimeSpan time)
     {
-        if (!clock.IsReal() || time == Timeout.InfiniteTimeSpan)
+        if ((!clock.IsReal() && time <= TimeProviderExtensions.LongestTimer) || time == Timeout.InfiniteTimeSpan)
             return new CancellationTokenSource(time, clock);
         return new TimedSource(clock, time);
     }
@@ -40,11 +41,15 @@ internal static class OwnTime
     private sealed class TimedSource : CancellationTokenSource
     {
         private readonly ITimer _timer;
+        private TimeSpan _left;
 
-        public TimedSource(TimeProvider clock, TimeSpan time) =>
+        public TimedSource(TimeProvider clock, TimeSpan time)
+        {
+            _left = time;
             _timer = clock.CreateOwnTimer(
-                static state => ((TimedSource)state!).CancelUnlessDisposed(), // Not null: it is the state passed in.
-                this, time, Timeout.InfiniteTimeSpan);
+                static state => ((TimedSource)state!).EndStep(), // Not null: it is the state passed in.
+                this, TakeStep(), Timeout.InfiniteTimeSpan);
+        }
 
         protected override void Dispose(bool disposing)
         {
@@ -52,11 +57,21 @@ internal static class OwnTime
             base.Dispose(disposing);
         }
 
-        private void CancelUnlessDisposed()
+        private TimeSpan TakeStep()
+        {
+            TimeSpan step = _left < TimeProviderExtensions.LongestTimer ? _left : TimeProviderExtensions.LongestTimer;
+            _left -= step;
+            return step;
+        }
+
+        private void EndStep()
         {
             try
             {
-                Cancel();
+                if (_left > TimeSpan.Zero)
+                    _timer.Change(TakeStep(), Timeout.InfiniteTimeSpan);
+                else
+                    Cancel();
             }
             catch (ObjectDisposedException)
             {

@@ -4,7 +4,7 @@ namespace Coordination.Work;
 public static class TimeProviderExtensions
 {
     /// <summary>The limit of timers in .NET is 49 days.</summary>
-    private static readonly TimeSpan LongestTimer = TimeSpan.FromDays(49);
+    internal static readonly TimeSpan LongestTimer = TimeSpan.FromDays(49);
 
     /// <summary>
     /// Waits for a time of any length. The caller continues in an item of the <see cref="IWorkScheduler"/>, even after

@@ -270,6 +270,17 @@ public sealed class LockTests
         Assert.NotNull(_world.Finish(second));
     }
 
+    [Theory]
+    [InlineData(100 * TimeSpan.TicksPerDay)]
+    [InlineData(long.MaxValue)]
+    public void One_may_try_for_longer_than_a_timer_can_wait(long ticks)
+    {
+        CoordinationClient client = _world.Connect();
+
+        Assert.NotNull(_world.Finish(client.Lock(Path).TryAcquireAsync(new TimeSpan(ticks))));
+        Assert.NotNull(_world.Finish(client.MultiLock(["/x", "/y"]).TryAcquireAsync(new TimeSpan(ticks))));
+    }
+
     [Fact]
     public void A_multi_lock_takes_all_or_nothing()
     {

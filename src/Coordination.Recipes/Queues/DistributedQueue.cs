@@ -256,7 +256,6 @@ public sealed class DistributedQueue
         }
 
         options ??= new PutOptions();
-        ArgumentOutOfRangeException.ThrowIfLessThan(options.Delay, TimeSpan.Zero, nameof(options));
         return new PutBatch(_client, Path, _options.Capacity, items, options);
     }
 

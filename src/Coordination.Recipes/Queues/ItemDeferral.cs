@@ -17,7 +17,7 @@ internal sealed class ItemDeferral(ItemClaim claim, AtomicCounter counter, TimeS
     private const int MostAttempts = 1_000;
 
     private readonly TimeProvider _clock = claim.Client.TimeProvider;
-    private readonly long _dueMs = (claim.Client.TimeProvider.GetUtcNow() + delay).ToUnixTimeMilliseconds();
+    private readonly long _dueMs = ItemName.DueMsAfter(claim.Client.TimeProvider, delay, nameof(delay));
     private readonly CancellationToken _over = claim.Place.Session.OwnLost();
     private bool _isDeferred;
 

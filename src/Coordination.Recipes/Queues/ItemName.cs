@@ -47,6 +47,17 @@ internal readonly record struct ItemName(int Priority, long Number, long DueMs)
             && at == text.Length;
     }
 
+    /// <summary>Returns the <see cref="DueMs"/> of an item that is delayed from now on.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The delay is negative, or too long for the calendar.</exception>
+    public static long DueMsAfter(TimeProvider clock, TimeSpan delay, string parameter)
+    {
+        DateTimeOffset now = clock.GetUtcNow();
+        if (delay >= TimeSpan.Zero && delay <= DateTimeOffset.MaxValue - now)
+            return (now + delay).ToUnixTimeMilliseconds();
+        throw new ArgumentOutOfRangeException(
+            parameter, $"Delay is {delay}; it must be at least 0 and end before the year 10000.");
+    }
+
     private string Text(string kind) =>
         string.Create(CultureInfo.InvariantCulture, $"{kind}.{Priority}.{Number}.{DueMs}");
 

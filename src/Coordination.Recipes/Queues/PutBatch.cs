@@ -26,8 +26,8 @@ internal sealed class PutBatch : ICounterCompanion
         _capacity = capacity;
         _items = [.. items.Select(static item => item.ToArray())]; // The caller may change its own meanwhile.
         _priority = options.Priority;
-        _dueMs = options.Delay > TimeSpan.Zero
-            ? (client.TimeProvider.GetUtcNow() + options.Delay).ToUnixTimeMilliseconds() : 0;
+        _dueMs = options.Delay != TimeSpan.Zero
+            ? ItemName.DueMsAfter(client.TimeProvider, options.Delay, nameof(options)) : 0;
     }
 
     public int Count => _items.Length;

@@ -69,6 +69,22 @@ public sealed class QueueReturnTests
         Assert.Null(_world.Finish(queue.TryTakeAsync()));
     }
 
+    [Theory]
+    [InlineData(-TimeSpan.TicksPerMillisecond)]
+    [InlineData(long.MaxValue)]
+    public void The_refusal_of_an_endless_delay_names_it(long ticks)
+    {
+        DistributedQueue queue = _world.Connect().Queue(Path);
+        _world.Finish(queue.PutAsync("a"));
+        QueueItem item = _world.Finish(queue.TakeAsync());
+        var options = new PutOptions { Delay = new TimeSpan(ticks) };
+
+        Assert.Throws<ArgumentOutOfRangeException>("delay", () => _world.Finish(item.RetryAfterAsync(options.Delay)));
+        var refused = Assert.Throws<ArgumentOutOfRangeException>(
+            "options", () => _world.Finish(queue.PutAsync(new byte[1], options)));
+        Assert.StartsWith("Delay is ", refused.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_delay_that_is_too_long_is_refused_and_the_item_stays_in_hand()
     {

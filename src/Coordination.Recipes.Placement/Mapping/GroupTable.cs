@@ -11,6 +11,7 @@ internal sealed class GroupTable
 
     public GroupTable(PlacementMap map, int replicas)
     {
+        GroupLocator locator = map.Locator(replicas); // It checks the number before anything is allocated.
         _replicas = replicas;
         var groups = (int)map.Pool.PgNum;
         var inputs = new uint[groups];
@@ -18,7 +19,6 @@ internal sealed class GroupTable
             inputs[group] = map.Pool.InputOf((uint)group);
         _devices = new int[checked(groups * replicas)];
         _counts = new int[groups];
-        GroupLocator locator = map.Locator(replicas);
         locator.Mapper.MapAll(inputs, _devices, _counts);
         Groups = map.Pool.PgNum;
         foreach (uint group in map.Exchanges.Keys)

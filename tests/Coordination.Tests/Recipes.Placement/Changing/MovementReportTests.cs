@@ -22,6 +22,10 @@ public sealed class MovementReportTests
     }
 
     [Fact]
+    public void Too_many_replicas_are_refused_by_name() => Assert.Throws<ArgumentOutOfRangeException>(
+        "replicas", () => MovementReport.Between(Before, Before, int.MaxValue));
+
+    [Fact]
     public void What_is_counted_is_what_a_plain_count_says()
     {
         PlacementMap after = Before.With(DeviceStanding.Out, 5);

@@ -1,3 +1,4 @@
+using Coordination.Work;
 using Docker.DotNet.Models;
 
 namespace Coordination.Recipes.Containers.Engines.DockerApi;
@@ -43,7 +44,7 @@ internal static class SpecWriter
     /// <summary>The engine takes 0 for a limit that stays as it is.</summary>
     public static ContainerUpdateParameters Update(ContainerLimits limits) => new()
     {
-        NanoCPUs = (limits.CpuMillis ?? 0) * NanosPerMilli,
+        NanoCPUs = NanoCpusOf(limits),
         Memory = limits.MemoryBytes ?? 0,
         MemorySwap = limits.MemoryBytes ?? 0,
         PidsLimit = limits.MaxProcesses,
@@ -71,7 +72,7 @@ internal static class SpecWriter
         ContainerLimits limits = spec.Limits;
         var host = new HostConfig
         {
-            NanoCPUs = (limits.CpuMillis ?? 0) * NanosPerMilli,
+            NanoCPUs = NanoCpusOf(limits),
             Memory = limits.MemoryBytes ?? 0,
             MemorySwap = limits.MemoryBytes ?? 0, // Memory and swap together: none is left for swap.
             PidsLimit = limits.MaxProcesses,
@@ -98,6 +99,10 @@ internal static class SpecWriter
         }),
     ];
 
+    // An amount that is too large for the engine's unit means no limit, which is written as 0.
+    private static long NanoCpusOf(ContainerLimits limits) =>
+        limits.CpuMillis is { } millis and <= long.MaxValue / NanosPerMilli ? millis * NanosPerMilli : 0;
+
     private static Mount MountOf(ContainerMount mount) => new()
     {
         Type = mount.Source.StartsWith('/') ? "bind" : "volume",
@@ -109,9 +114,9 @@ internal static class SpecWriter
     private static HealthcheckConfig CheckOf(ContainerHealthCheck check) => new()
     {
         Test = ["CMD", .. check.Command],
-        Interval = check.Interval,
-        Timeout = check.Timeout,
-        StartPeriod = check.StartPeriod,
+        Interval = check.Interval.Finite(),
+        Timeout = check.Timeout.Finite(),
+        StartPeriod = check.StartPeriod.Finite(),
         Retries = check.Retries,
     };
 

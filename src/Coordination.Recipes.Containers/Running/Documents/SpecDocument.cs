@@ -70,7 +70,7 @@ internal sealed class SpecDocument
         WorkingDirectory = WorkingDirectory,
         HealthCheck = HealthCheck?.ToHealthCheck(),
         StopSignal = StopSignal,
-        StopTimeout = StopTimeoutMs is { } time ? StopTimeOf(time) : null,
+        StopTimeout = StopTimeoutMs is { } time ? TimeOf(time) : null,
     };
 
     private static T[]? Some<T>(IEnumerable<T> items)
@@ -89,10 +89,8 @@ internal sealed class SpecDocument
 
     private static long MsOf(TimeSpan time) => (long)time.TotalMilliseconds;
 
-    private static TimeSpan StopTimeOf(long timeMs) =>
-        timeMs == Timeout.Infinite ? Timeout.InfiniteTimeSpan : TimeOf(timeMs);
-
-    private static TimeSpan TimeOf(long timeMs) => TimeSpan.FromMilliseconds(Math.Clamp(timeMs, 0, MostMs));
+    private static TimeSpan TimeOf(long timeMs) => timeMs == Timeout.Infinite
+        ? Timeout.InfiniteTimeSpan : TimeSpan.FromMilliseconds(Math.Clamp(timeMs, 0, MostMs));
 
     /// <summary>A port as JSON.</summary>
     internal sealed class PortDocument

@@ -69,6 +69,18 @@ public sealed class RunCodecTests
     }
 
     [Fact]
+    public void The_times_of_a_health_check_can_be_infinite()
+    {
+        TimeSpan never = Timeout.InfiniteTimeSpan;
+        var check = new ContainerHealthCheck { Command = [], Interval = never, Timeout = never, StartPeriod = never };
+        byte[] written = RunCodec.Write(Full with { Spec = Full.Spec with { HealthCheck = check } });
+
+        ContainerHealthCheck? read = RunCodec.ReadRequest(Znode(written)).Request?.Spec.HealthCheck;
+
+        Assert.Equal((never, never, never), (read?.Interval, read?.Timeout, read?.StartPeriod));
+    }
+
+    [Fact]
     public void A_small_request_is_a_short_text()
     {
         ContainerRequest request = new() { Name = "web-1", Spec = new ContainerSpec { Image = "web:1" } };

@@ -132,6 +132,7 @@ public sealed class SimulatedProcess
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.Zero);
         _kernel.CheckThread(Name);
+        time = time.Finite();
         PausedUntilTicks = Math.Max(PausedUntilTicks, _kernel.NowTicks + time.Ticks);
         Simulation.Journal.Add(this, FaultKind.Pause, time);
         _kernel.Tell(Name, "is paused until", new TimeSpan(PausedUntilTicks).ToString());

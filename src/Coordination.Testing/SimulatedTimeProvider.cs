@@ -82,10 +82,11 @@ public sealed class SimulatedTimeProvider : TimeProvider, IWorkScheduler
     private long DueTicks(TimeSpan after)
     {
         long now = _kernel.NowTicks;
+        long afterTicks = Math.Min(after.Ticks, EndlessTime.Never.Ticks);
         if (_machine.DriftPpm == 0)
-            return now + after.Ticks;
-        long due = LocalTicks(now) + after.Ticks;
-        long ticks = now + Scale(after.Ticks, Million, Million + _machine.DriftPpm);
+            return now + afterTicks;
+        long due = LocalTicks(now) + afterTicks;
+        long ticks = now + Scale(afterTicks, Million, Million + _machine.DriftPpm);
         while (LocalTicks(ticks) < due)
             ticks++;
         return ticks;

@@ -1,4 +1,5 @@
 using Coordination.Tree.Commands;
+using Coordination.Work;
 
 namespace Coordination.Testing;
 
@@ -96,7 +97,7 @@ public sealed class SimulationChecks
     /// <exception cref="CheckFailedException">A stream is not armed, or lacks a change.</exception>
     public void WatchStreams(TimeSpan within)
     {
-        TimeSpan since = _record.Now - within;
+        TimeSpan since = _record.Now - within.Finite();
         if (_record.Ensemble is not { } ensemble || since < TimeSpan.Zero)
             return;
         ObservedStream[] open =

@@ -40,7 +40,7 @@ public sealed record ContractCase(
             ITimer limit = host.TimeProvider.CreateTimer(
                 _ => ended.TrySetException(new ContractBrokenException($"Not shown within {host.Patience}.")),
                 state: null,
-                host.Patience,
+                host.Patience > TimeProviderExtensions.LongestTimer ? Timeout.InfiniteTimeSpan : host.Patience,
                 Timeout.InfiniteTimeSpan);
             await using (limit.ConfigureAwait(false))
             {

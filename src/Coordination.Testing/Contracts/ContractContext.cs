@@ -122,7 +122,7 @@ public sealed class ContractContext : IAsyncDisposable
         long begin = _host.TimeProvider.GetTimestamp();
         while (!await isSo().ConfigureAwait(false))
         {
-            if (_host.TimeProvider.GetElapsedTime(begin) > _host.Patience)
+            if (_host.TimeProvider.GetElapsedTime(begin) > _host.Patience.Finite())
                 throw new ContractBrokenException($"After {_host.Patience} this did not happen: {what}.");
             await DelayAsync(LookAgain).ConfigureAwait(false);
         }

@@ -1,3 +1,5 @@
+using Coordination.Work;
+
 namespace Coordination.Testing;
 
 /// <summary>
@@ -138,12 +140,12 @@ internal sealed class FaultDriver(
     {
         TimeSpan session = transport.SessionTimeout;
         TimeSpan time = random.Chance(0.5) ? DrawTime(most) : random.NextTime(session, 2 * session);
-        return time < most ? time : most;
+        return time < most.Finite() ? time : most.Finite();
     }
 
     private TimeSpan DrawTime(TimeSpan most) => DrawTime(random, most);
 
     // Evenly distributed over the orders of magnitude. Most faults are short, and some outlast a session.
-    private static TimeSpan DrawTime(SeededRandom random, TimeSpan most) =>
-        TimeSpan.FromMilliseconds(Math.Round(most.TotalMilliseconds * Math.Pow(10, -3 * random.NextDouble())));
+    private static TimeSpan DrawTime(SeededRandom random, TimeSpan most) => TimeSpan.FromMilliseconds(
+        Math.Round(most.Finite().TotalMilliseconds * Math.Pow(10, -3 * random.NextDouble())));
 }

@@ -1,3 +1,5 @@
+using Coordination.Work;
+
 namespace Coordination.Testing;
 
 /// <summary>Plays the faults of a schedule. Every item runs in a process of its own, which has no faults.</summary>
@@ -6,7 +8,10 @@ internal sealed class SchedulePlayer(Simulation simulation)
     public void Start(FaultSchedule schedule)
     {
         foreach (ScheduledFault fault in schedule.Faults)
-            new DelayedWork(simulation.FaultClock, () => Play(fault)).Start(fault.At);
+        {
+            ScheduledFault finite = fault with { Time = fault.Time.Finite() };
+            new DelayedWork(simulation.FaultClock, () => Play(finite)).Start(fault.At);
+        }
     }
 
     private void Play(ScheduledFault fault)

@@ -14,7 +14,7 @@ internal static class Recovery
     public static async Task WaitAsync(Simulation simulation, TimeSpan within, Func<bool> isRecovered)
     {
         TimeSpan end = simulation.Processes.PausedUntil;
-        end = (end > simulation.Elapsed ? end : simulation.Elapsed) + within;
+        end = (end > simulation.Elapsed ? end : simulation.Elapsed) + within.Finite();
         while (!isRecovered())
         {
             if (simulation.Elapsed >= end)

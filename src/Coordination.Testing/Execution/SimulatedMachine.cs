@@ -1,4 +1,5 @@
 using Coordination.Testing.UserCode;
+using Coordination.Work;
 
 namespace Coordination.Testing;
 
@@ -14,7 +15,7 @@ internal sealed class SimulatedMachine
     {
         _name = name;
         DriftPpm = random.Next(-options.ClockDriftPpm, options.ClockDriftPpm + 1);
-        WallClockOffset = random.NextTime(-options.WallClockOffset, options.WallClockOffset);
+        WallClockOffset = random.NextTime(-options.WallClockOffset.Finite(), options.WallClockOffset.Finite());
 
         // Timestamps have no meaning in other processes. So each machine begins with another one.
         FirstTimestamp = random.NextInt64(TimeSpan.TicksPerDay * 100);

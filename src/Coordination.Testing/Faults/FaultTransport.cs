@@ -192,7 +192,7 @@ public sealed class FaultTransport : ITransport
     }
 
     /// <summary>The time until an end of a connection notices that it is closed.</summary>
-    internal TimeSpan DrawPatience() => Random.NextTime(Faults.MinLatency, 50 * Faults.MaxLatency);
+    internal TimeSpan DrawPatience() => Random.NextTime(Faults.MinLatency, 50 * Faults.MaxLatency.Finite());
 
     /// <summary>
     /// The time for which a silently broken connection still looks alive: mostly longer than a client waits.

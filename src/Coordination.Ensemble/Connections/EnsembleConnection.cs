@@ -75,7 +75,7 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
     /// <summary>Whether the last write that was examined may have fired a watch of this connection.</summary>
     public bool WatchesOwnWrites { get; private set; }
 
-    /// <summary>Whether an item was dropped, because too many were waiting.</summary>
+    /// <summary>Whether its items are dropped, because too many would wait.</summary>
     public bool IsOverrun { get; set; }
 
     /// <summary>The newest change that its client had seen before it connected.</summary>

@@ -15,6 +15,9 @@ namespace Coordination.Ensemble.Watches;
 /// </remarks>
 internal static class EventForecast
 {
+    /// <summary>Bounds the memory, as each znode may have an ACL of its own.</summary>
+    private const int MostSources = 10_000;
+
     /// <summary>Returns the watchers with the most events, until the events of the others fit.</summary>
     public static List<EnsembleConnection> FindFlooded(
         WatchTable<EnsembleConnection> watches, ReadOnlySpan<Change> changes, int most)
@@ -42,21 +45,20 @@ internal static class EventForecast
         foreach (ref readonly Change change in changes)
         {
             ReadOnlySpan<char> rest = change.Path.Value;
-            for (bool isParent = true; rest.Length > 1; isParent = false)
-            {
-                if (watches.MoveToParent(ref rest) is not { } watched)
-                    continue;
-                Count(counts, new Source(watched, WatchKinds.Recursive, change.Acl));
-                if (isParent && change.Type != WatchEventType.NodeDataChanged)
-                    Count(counts, new Source(watched, WatchKinds.Persistent, change.ParentAcl));
-            }
+            while (watches.MoveToRecursive(ref rest) is { } ancestor)
+                Count(counts, new Source(ancestor, WatchKinds.Recursive, change.Acl));
+            if (change.Type != WatchEventType.NodeDataChanged && watches.FindParent(change.Path) is { } parent)
+                Count(counts, new Source(parent, WatchKinds.Persistent, change.ParentAcl));
         }
 
         return counts;
     }
 
-    private static void Count(Dictionary<Source, int> counts, in Source source) =>
-        CollectionsMarshal.GetValueRefOrAddDefault(counts, source, out _)++;
+    private static void Count(Dictionary<Source, int> counts, in Source source)
+    {
+        if (counts.Count < MostSources || counts.ContainsKey(source))
+            CollectionsMarshal.GetValueRefOrAddDefault(counts, source, out _)++;
+    }
 
     // Only the largest source of a watcher counts: a change fires one event, even if several watches match.
     private static Dictionary<EnsembleConnection, int> CountByWatcher(Dictionary<Source, int> sources)

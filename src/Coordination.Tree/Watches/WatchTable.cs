@@ -21,6 +21,7 @@ public sealed class WatchTable<TWatcher>
     private readonly Dictionary<string, WatchedPath<TWatcher>> _paths = [];
     private readonly Dictionary<string, WatchedPath<TWatcher>>.AlternateLookup<ReadOnlySpan<char>> _pathsBySpan;
     private int _recursiveCount;
+    private int _longestRecursive; // No path with a recursive watch has more characters.
     private long _firings;
     private int _arms;
 
@@ -46,7 +47,8 @@ public sealed class WatchTable<TWatcher>
         _paths.Values.Select(path => (path.Path, path.Watches.ToArray().Select(watch => watch.Watcher)));
 
     /// <summary>Returns the kinds of watches that a watcher has on a path.</summary>
-    public WatchKinds Armed(TWatcher watcher, ZPath path) => ArmedAt(watcher, path.Value);
+    public WatchKinds Armed(TWatcher watcher, ZPath path) =>
+        _paths.TryGetValue(path.Value, out WatchedPath<TWatcher>? watched) ? ArmedAt(watcher, watched) : default;
 
     /// <summary>Adds watches. Existing ones stay.</summary>
     public void Arm(TWatcher watcher, ZPath path, WatchKinds kinds)
@@ -127,35 +129,43 @@ public sealed class WatchTable<TWatcher>
     /// <summary>Whether <see cref="Trigger"/> would fire an event for one watcher. It changes nothing.</summary>
     internal bool WouldFire(TWatcher watcher, WatchEventType change, ZPath path)
     {
-        ReadOnlySpan<char> rest = path.Value;
-        if ((ArmedAt(watcher, rest) & (EndedBy(change) | WatchKinds.Persistent | WatchKinds.Recursive)) != 0)
+        if ((Armed(watcher, path) & (EndedBy(change) | WatchKinds.Persistent | WatchKinds.Recursive)) != 0)
+            return true;
+        if (change != WatchEventType.NodeDataChanged
+            && (ArmedAt(watcher, FindParent(path)) & (WatchKinds.Child | WatchKinds.Persistent)) != 0)
             return true;
 
-        WatchKinds ofAncestors = _recursiveCount > 0 ? WatchKinds.Recursive : WatchKinds.None;
-        WatchKinds fired = change == WatchEventType.NodeDataChanged
-            ? ofAncestors
-            : ofAncestors | WatchKinds.Child | WatchKinds.Persistent;
-        for (; fired != WatchKinds.None && rest.Length > 1; fired = ofAncestors)
+        ReadOnlySpan<char> rest = path.Value;
+        while (MoveToRecursive(ref rest) is { } ancestor)
         {
-            rest = ParentOf(rest);
-            if ((ArmedAt(watcher, rest) & fired) != 0)
+            if (ArmedAt(watcher, ancestor).HasFlag(WatchKinds.Recursive))
                 return true;
         }
 
         return false;
     }
 
-    /// <summary>Shortens a path to that of its parent. Returns the watches there; null if there are none.</summary>
-    internal WatchedPath<TWatcher>? MoveToParent(ref ReadOnlySpan<char> path)
+    /// <summary>Returns the watches on the parent of a path; null if there are none.</summary>
+    internal WatchedPath<TWatcher>? FindParent(ZPath path) =>
+        !path.IsRoot && _pathsBySpan.TryGetValue(ParentOf(path.Value), out WatchedPath<TWatcher>? found) ? found : null;
+
+    /// <summary>Shortens a path to its next ancestor with a recursive watch; returns null if there is none.</summary>
+    internal WatchedPath<TWatcher>? MoveToRecursive(ref ReadOnlySpan<char> path)
     {
-        path = ParentOf(path);
-        return _pathsBySpan.TryGetValue(path, out WatchedPath<TWatcher>? watched) ? watched : null;
+        // To look up every ancestor of a deep path would take a time that is quadratic in its length.
+        path = path[..Math.Min(path.Length, _longestRecursive + 1)];
+        while (path.Length > 1)
+        {
+            path = ParentOf(path);
+            if (_pathsBySpan.TryGetValue(path, out WatchedPath<TWatcher>? watched) && watched.RecursiveCount > 0)
+                return watched;
+        }
+
+        return null;
     }
 
-    private WatchKinds ArmedAt(TWatcher watcher, ReadOnlySpan<char> path) =>
-        _pathsBySpan.TryGetValue(path, out WatchedPath<TWatcher>? watched) && watcher.Find(watched) is { } watch
-            ? watch.Kinds
-            : WatchKinds.None;
+    private static WatchKinds ArmedAt(TWatcher watcher, WatchedPath<TWatcher>? watched) =>
+        watched is not null && watcher.Find(watched) is { } watch ? watch.Kinds : WatchKinds.None;
 
     // A deletion ends the child watches on the znode. They report the deletion, not a change of the children
     // (DataTree.deleteNode).
@@ -179,9 +189,7 @@ public sealed class WatchTable<TWatcher>
         if (_recursiveCount > 0 && !skips)
             FireAncestors(change, firing, made, ref receiver);
 
-        if (change.Type == WatchEventType.NodeDataChanged || change.Path.IsRoot)
-            return;
-        if (_pathsBySpan.TryGetValue(ParentOf(change.Path.Value), out WatchedPath<TWatcher>? parent))
+        if (change.Type != WatchEventType.NodeDataChanged && FindParent(change.Path) is { } parent)
         {
             var children = new WatchEvent(WatchEventType.NodeChildrenChanged, parent.Path, change.Zxid);
             Fire(parent, children, ++_firings, WatchKinds.Child, WatchKinds.Persistent, change.ParentAcl, ref receiver);
@@ -224,10 +232,8 @@ public sealed class WatchTable<TWatcher>
         where TReceiver : IWatchReceiver<TWatcher>
     {
         ReadOnlySpan<char> rest = change.Path.Value;
-        while (rest.Length > 1)
+        while (MoveToRecursive(ref rest) is { } ancestor)
         {
-            if (MoveToParent(ref rest) is not { RecursiveCount: > 0 } ancestor)
-                continue;
             foreach (Watch<TWatcher> watch in ancestor.Watches)
             {
                 if (!watch.Kinds.HasFlag(WatchKinds.Recursive) || watch.Watcher.LastFiring == firing)
@@ -260,6 +266,7 @@ public sealed class WatchTable<TWatcher>
     {
         watched.RecursiveCount += by;
         _recursiveCount += by;
+        _longestRecursive = _recursiveCount == 0 ? 0 : Math.Max(_longestRecursive, watched.Path.Value.Length);
     }
 
     private void ForgetIfUnwatched(WatchedPath<TWatcher> watched)

@@ -17,19 +17,32 @@ internal sealed class CommitStall(RaftCore core)
     // A healthy cluster commits an entry in far less time: this is 200 ms by default.
     private const int ShortTicks = 4;
 
+    // A command misses a commit or two on its way. If it misses more, this replica may be stuck by itself.
+    private const int MostMissedCommits = 2;
+
+    private long _missedCommits;
     private long _commit;
     private long _ticks;
 
-    /// <summary>Whether the writes of all replicas wait behind an uncommitted entry. Any thread may ask.</summary>
-    public bool HasBegun => Volatile.Read(ref _ticks) >= ShortTicks;
+    /// <summary>Whether the writes of all replicas wait alike behind an entry. Any thread may ask.</summary>
+    public bool HoldsUpAll =>
+        Volatile.Read(ref _ticks) >= ShortTicks && Volatile.Read(ref _missedCommits) <= MostMissedCommits;
 
     public bool IsLong => HasLasted(LongTicks);
 
     /// <summary>Whether it has lasted for 2 s, by default. Third-party writers will soon leave their server.</summary>
     public bool EndangersSessions => HasLasted(2 * Standing.PatienceTicks);
 
-    public void Tick()
+    /// <summary>A command of this replica is committed.</summary>
+    public void OnOwnCommit() => _missedCommits = 0;
+
+    /// <param name="awaitsOwn">Whether a command of this replica is on its way.</param>
+    public void Tick(bool awaitsOwn)
     {
+        if (!awaitsOwn)
+            _missedCommits = 0;
+        else if (core.Commit != _commit)
+            _missedCommits++;
         _ticks = core.Commit == _commit && core.Commit < core.LastIndex ? _ticks + 1 : 0;
         _commit = core.Commit;
     }

@@ -72,8 +72,8 @@ internal sealed class CoreActor(
         .. core.Role == RaftRole.Leader ? exchanges.Figures(core, _syncs.Count) : [],
     ];
 
-    /// <inheritdoc cref="CommitStall.HasBegun" />
-    public bool HasStalled => _stall.HasBegun;
+    /// <inheritdoc cref="CommitStall.HoldsUpAll" />
+    public bool HasStalled => _stall.HoldsUpAll;
 
     protected override bool IsBrief => true;
 
@@ -136,7 +136,7 @@ internal sealed class CoreActor(
     private void Tick()
     {
         _hasTicked = true;
-        _stall.Tick();
+        _stall.Tick(_own.HasHandedOn);
         parts.Links.Tick(core, _self, parts.Peers);
         exchanges.Ask(core, parts.Peers);
         levels.Tick();
@@ -378,6 +378,7 @@ internal sealed class CoreActor(
             if (origin.Replica == _self)
             {
                 _own.OnCommitted(origin.Number);
+                _stall.OnOwnCommit();
                 _ticksSinceCommit = 0;
             }
         }

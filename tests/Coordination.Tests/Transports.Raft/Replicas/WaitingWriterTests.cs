@@ -36,9 +36,7 @@ public sealed class WaitingWriterTests
     {
         var world = new MemberWorld(simulation);
         await world.StartThreeAsync();
-        CoordinationClient client = await CoordinationClient.ConnectOverAnyAsync(
-            [LinkTo(simulation, world, (byte)((world.Leader % 3) + 1)), LinkTo(simulation, world, world.Leader)],
-            OptionsOf(simulation));
+        CoordinationClient client = await ConnectAsync(simulation, world, (byte)((world.Leader % 3) + 1), world.Leader);
         world.Network.Loses = static (_, message) => message is PeerMessage.Commands;
 
         Task written = client.CreateAsync("/mine").AsTask();
@@ -50,20 +48,33 @@ public sealed class WaitingWriterTests
         await world.StopAllAsync();
     });
 
+    [Fact]
+    public Task It_leaves_such_a_replica_in_a_cluster_with_slow_disks_too() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        TimeSpan latency = TimeSpan.Zero;
+        MemberWorld world = await StartAsync(simulation, peers: 3, _ => latency);
+        CoordinationClient client = await ConnectAsync(simulation, world, (byte)((world.Leader % 3) + 1), world.Leader);
+        CoordinationClient other = await ConnectAsync(simulation, world, world.Leader);
+        world.Network.Loses = static (_, message) => message is PeerMessage.Commands;
+        latency = TimeSpan.FromMilliseconds(400);
+
+        Task written = client.CreateAsync("/mine").AsTask();
+        for (TimeSpan end = simulation.Elapsed + TimeSpan.FromSeconds(9); simulation.Elapsed < end;)
+            await other.SetAsync("/", "new"u8.ToArray());
+
+        Assert.True(written.IsCompletedSuccessfully);
+        await client.DisposeAsync();
+        await other.DisposeAsync();
+        await world.StopAllAsync();
+    });
+
     [Theory, InlineData(0), InlineData(1), InlineData(3)]
     public Task It_keeps_its_session_while_all_disks_hang(int peers) => Simulation.RunAsync(1, async simulation =>
     {
         TimeSpan latency = TimeSpan.Zero;
-        var world = new MemberWorld(simulation);
-        byte[] ids = peers == 3 ? [1, 2, 3] : [1];
-        foreach (byte id in ids)
-        {
-            world.WritesOn = new DiskQueue(simulation.TimeProvider, () => latency);
-            world.Start(id, ids[..peers]);
-        }
-
-        await world.PassAsync(5_000);
-        SlowLink[] links = [.. ids.Select(id => LinkTo(simulation, world, id))];
+        MemberWorld world = await StartAsync(simulation, peers, _ => latency);
+        SlowLink[] links = [.. world.Replicas.Keys.Select(id => LinkTo(simulation, world, id))];
         CoordinationClient[] clients = await Task.WhenAll(
             links.Select(async link => await CoordinationClient.ConnectAsync(link, OptionsOf(simulation))));
 
@@ -86,17 +97,8 @@ public sealed class WaitingWriterTests
         Simulation.RunAsync(1, async simulation =>
     {
         TimeSpan latency = TimeSpan.Zero;
-        var world = new MemberWorld(simulation);
-        for (byte id = 1; id <= 3; id++)
-        {
-            world.WritesOn = id == slow ? new DiskQueue(simulation.TimeProvider, () => latency) : null;
-            world.Start(id, 1, 2, 3);
-        }
-
-        await world.PassAsync(5_000);
-        CoordinationClient client = await CoordinationClient.ConnectOverAnyAsync(
-            [LinkTo(simulation, world, slow), LinkTo(simulation, world, (byte)((slow % 3) + 1))],
-            OptionsOf(simulation));
+        MemberWorld world = await StartAsync(simulation, peers: 3, id => id == slow ? latency : TimeSpan.Zero);
+        CoordinationClient client = await ConnectAsync(simulation, world, slow, (byte)((slow % 3) + 1));
 
         latency = TimeSpan.FromSeconds(40);
         for (int i = 0; i < 200; i++)
@@ -111,6 +113,24 @@ public sealed class WaitingWriterTests
         await world.PassAsync(40_000);
         await world.StopAllAsync();
     });
+
+    private static async Task<MemberWorld> StartAsync(Simulation simulation, int peers, Func<byte, TimeSpan> latencyOf)
+    {
+        var world = new MemberWorld(simulation);
+        byte[] ids = peers == 3 ? [1, 2, 3] : [1];
+        foreach (byte id in ids)
+        {
+            world.WritesOn = new DiskQueue(simulation.TimeProvider, () => latencyOf(id));
+            world.Start(id, ids[..peers]);
+        }
+
+        await world.PassAsync(5_000);
+        return world;
+    }
+
+    private static async Task<CoordinationClient> ConnectAsync(
+        Simulation simulation, MemberWorld world, params byte[] ids) => await CoordinationClient.ConnectOverAnyAsync(
+        [.. ids.Select(id => LinkTo(simulation, world, id))], OptionsOf(simulation));
 
     private static SlowLink LinkTo(Simulation simulation, MemberWorld world, byte id) =>
         new(world.TransportOf(id), simulation.TimeProvider, bytesPerSecond: 1e7) { PassesReceipts = true };

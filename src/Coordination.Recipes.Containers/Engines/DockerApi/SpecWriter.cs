@@ -99,9 +99,9 @@ internal static class SpecWriter
         }),
     ];
 
-    // An amount that is too large for the engine's unit means no limit, which is written as 0.
+    // It must not overflow. The engine refuses more processors than it has, and says how many those are.
     private static long NanoCpusOf(ContainerLimits limits) =>
-        limits.CpuMillis is { } millis and <= long.MaxValue / NanosPerMilli ? millis * NanosPerMilli : 0;
+        Math.Min(limits.CpuMillis ?? 0, long.MaxValue / NanosPerMilli) * NanosPerMilli;
 
     private static Mount MountOf(ContainerMount mount) => new()
     {

@@ -13,7 +13,7 @@ internal sealed class OwnedShards(EventWriter events, TimeProvider clock, bool t
     {
         using (events.Reserve())
         {
-            _owned.Add(shard, lease);
+            _owned[shard] = lease;
             Tell();
         }
     }

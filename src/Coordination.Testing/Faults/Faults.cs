@@ -1,3 +1,5 @@
+using Coordination.Work;
+
 namespace Coordination.Testing;
 
 /// <summary>
@@ -268,6 +270,8 @@ public sealed class Faults
         ArgumentOutOfRangeException.ThrowIfLessThan(MaxLateness, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfLessThan(MaxSlowCode, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfLessThan(DisconnectAtStep ?? 1, 1);
+        if (PausesPerMinute > 0)
+            ArgumentOutOfRangeException.ThrowIfLessThan(MaxPause.Finite(), TimeSpan.Zero, nameof(MaxPause));
     }
 
     private static void CheckProbability(double value, string name)

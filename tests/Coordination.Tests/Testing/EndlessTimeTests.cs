@@ -63,6 +63,10 @@ public sealed class EndlessTimeTests
         Assert.True(watcher.IsPaused);
     });
 
+    [Fact]
+    public void Other_negative_pauses_are_refused() => Assert.Throws<ArgumentOutOfRangeException>(
+        nameof(Faults.MaxPause), new Faults { PausesPerMinute = 1, MaxPause = -Second }.Validate);
+
     [Theory]
     [InlineData(nameof(Faults.MaxLatency))]
     [InlineData(nameof(Faults.MaxSlowLatency))]

@@ -5,7 +5,7 @@ namespace Coordination.Raft;
 /// </summary>
 internal enum EntryKind : byte
 {
-    /// <summary>Starts a leader's term. It has no content.</summary>
+    /// <summary>Starts a leader's term, or probes the disks of the other members. It has no content.</summary>
     Noop = 0,
 
     /// <summary>A command for the state machine.</summary>

@@ -36,6 +36,9 @@ internal sealed class LeaderState(long firstIndex)
     /// </summary>
     public int TicksOfDisk { get; set; }
 
+    /// <summary>The index of the last probe of <see cref="HangingDisk"/>.</summary>
+    public long IndexOfProbe { get; set; }
+
     /// <summary>The member that is to take over; 0 for none.</summary>
     public byte Successor { get; set; }
 
@@ -94,6 +97,7 @@ internal sealed class LeaderState(long firstIndex)
         hash.Add(TicksSinceHeartbeat);
         hash.Add(IndexOfDisk);
         hash.Add(TicksOfDisk);
+        hash.Add(IndexOfProbe);
         hash.Add(TicksOfTransfer);
     }
 }

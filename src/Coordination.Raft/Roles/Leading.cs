@@ -35,7 +35,8 @@ internal static class Leading
             return;
         }
 
-        if (IsHeldUpByDisk(state, leading))
+        HangingDisk.Tick(state, leading);
+        if (HangingDisk.IsOnlyOwn(state, leading))
         {
             Transfers.StepDown(state, leading);
             return;
@@ -111,18 +112,6 @@ internal static class Leading
 
         leading.UncommittedBytes -= state.Log.PayloadBetween(state.Log.Commit, match);
         Following.Commit(state, match);
-    }
-
-    /// <summary>
-    /// Whether this leader's disk hangs while its heartbeats still work: it is still writing entries that the other
-    /// members stored more than two election time-outs ago. If all disks are equally slow, the leader stays, because
-    /// the next one would be no faster.
-    /// </summary>
-    private static bool IsHeldUpByDisk(CoreState state, LeaderState leading)
-    {
-        bool isBehind = state.Writes.StableIndex < state.Log.Commit && leading.IndexOfDisk <= state.Log.Commit;
-        leading.TicksOfDisk = isBehind ? leading.TicksOfDisk + 1 : 0;
-        return leading.TicksOfDisk > 2 * state.Config.ElectionTicks;
     }
 
     private static bool HasRoom(CoreState state, LeaderState leading) =>

@@ -50,6 +50,25 @@ public sealed class SlowDiskTests
         Assert.True(world[1].Core!.Commit > 100, "Most of what was proposed is not committed.");
     }
 
+    /// <summary>Disks on one storage system begin to hang at almost the same time. No vote could be stored.</summary>
+    [Theory, InlineData(0), InlineData(15)]
+    public void A_leader_whose_disk_was_only_the_first_to_hang_stays_until_the_others_work_again(int ticksAhead)
+    {
+        RaftWorld world = Lead(seed: 1);
+        world[2].IsDiskHeld = world[3].IsDiskHeld = false;
+        world[1].Step(new RaftInput.Propose(new Proposal[] { new(1, EntryKind.Command, default) }));
+        world.Settle();
+        world.Tick(ticksAhead);
+
+        world[2].IsDiskHeld = world[3].IsDiskHeld = true;
+        world.Tick(100);
+
+        Assert.Equal(RaftRole.Leader, world[1].Core!.Role);
+        world[2].IsDiskHeld = world[3].IsDiskHeld = false;
+        world.Tick(3);
+        Assert.NotEqual(1, world.Leader!.Id);
+    }
+
     /// <summary>The leader hands over, and then cannot store the next term.</summary>
     [Theory, InlineData(1), InlineData(2)]
     public void Answers_do_not_pile_up_behind_a_disk_that_hangs(int id)

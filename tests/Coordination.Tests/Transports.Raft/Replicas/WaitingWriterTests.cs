@@ -69,19 +69,23 @@ public sealed class WaitingWriterTests
         await world.StopAllAsync();
     });
 
-    [Theory, InlineData(0), InlineData(1), InlineData(3)]
-    public Task It_keeps_its_session_while_all_disks_hang(int peers) => Simulation.RunAsync(1, async simulation =>
+    /// <summary>The disk of the replica <paramref name="first"/> hangs one write earlier.</summary>
+    [Theory, InlineData(0, 0), InlineData(1, 0), InlineData(3, 0), InlineData(3, 1), InlineData(3, 2), InlineData(3, 3)]
+    public Task It_keeps_its_session_while_all_disks_hang(int peers, byte first) =>
+        Simulation.RunAsync(1, async simulation =>
     {
-        TimeSpan latency = TimeSpan.Zero;
-        MemberWorld world = await StartAsync(simulation, peers, _ => latency);
+        var latencies = new TimeSpan[4];
+        MemberWorld world = await StartAsync(simulation, peers, id => latencies[id]);
         SlowLink[] links = [.. world.Replicas.Keys.Select(id => LinkTo(simulation, world, id))];
         CoordinationClient[] clients = await Task.WhenAll(
             links.Select(async link => await CoordinationClient.ConnectAsync(link, OptionsOf(simulation))));
 
-        latency = TimeSpan.FromSeconds(40);
+        latencies[first] = TimeSpan.FromSeconds(40);
+        await clients[0].CreateAsync("/last");
+        Array.Fill(latencies, TimeSpan.FromSeconds(40));
         Task<Stat>[] writes = [.. clients.Select(client => client.SetAsync("/", "new"u8.ToArray()).AsTask())];
         await world.PassAsync(39_000);
-        latency = TimeSpan.Zero;
+        Array.Clear(latencies);
 
         Assert.DoesNotContain(writes, static write => write.IsCompleted);
         await Task.WhenAll(writes);

@@ -39,6 +39,9 @@ internal sealed class LeaderState(long firstIndex)
     /// <summary>The index of the last probe of <see cref="HangingDisk"/>.</summary>
     public long IndexOfProbe { get; set; }
 
+    /// <summary>The number of ticks for which the leader waits for its disk after the probe is committed.</summary>
+    public int TicksOfGrace { get; set; }
+
     /// <summary>The member that is to take over; 0 for none.</summary>
     public byte Successor { get; set; }
 
@@ -98,6 +101,7 @@ internal sealed class LeaderState(long firstIndex)
         hash.Add(IndexOfDisk);
         hash.Add(TicksOfDisk);
         hash.Add(IndexOfProbe);
+        hash.Add(TicksOfGrace);
         hash.Add(TicksOfTransfer);
     }
 }

@@ -28,17 +28,17 @@ internal static class Leading
     public static void Tick(CoreState state, LeaderState leading)
     {
         Transfers.Tick(state, leading);
+        HangingDisk.Tick(state, leading);
+        if (HangingDisk.IsOnlyOwn(state, leading))
+        {
+            Transfers.StepDown(state, leading); // Before the check of the quorum forgets the active members.
+            return;
+        }
+
         state.Elapsed++;
         if (state.Elapsed >= state.Config.ElectionTicks && !HasQuorum(state, leading))
         {
             Following.Follow(state, state.Term, leader: 0);
-            return;
-        }
-
-        HangingDisk.Tick(state, leading);
-        if (HangingDisk.IsOnlyOwn(state, leading))
-        {
-            Transfers.StepDown(state, leading);
             return;
         }
 

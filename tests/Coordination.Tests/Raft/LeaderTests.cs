@@ -8,10 +8,14 @@ namespace Coordination.Tests.Raft;
 /// <summary>What a leader does beyond the paper.</summary>
 public sealed class LeaderTests
 {
-    [Fact]
-    public void One_whose_disk_hangs_while_the_others_go_on_hands_over()
+    /// <summary>The ticks since the leader has last checked its quorum.</summary>
+    public static TheoryData<int> Phases => [.. Enumerable.Range(0, 10)];
+
+    [Theory, MemberData(nameof(Phases))]
+    public void One_whose_disk_hangs_while_the_others_go_on_hands_over(int phase)
     {
         RaftWorld world = Lead(voters: 3);
+        world.Tick(phase);
         world[1].IsDiskHeld = true;
         world[1].Step(new RaftInput.Propose(new Proposal[] { new(1, EntryKind.Command, default) }));
 

@@ -65,7 +65,9 @@ public sealed class SlowDiskTests
 
         Assert.Equal(RaftRole.Leader, world[1].Core!.Role);
         world[2].IsDiskHeld = world[3].IsDiskHeld = false;
-        world.Tick(3);
+        world.Tick(15); // Its own disk may be about to return too.
+        Assert.Equal(RaftRole.Leader, world[1].Core!.Role);
+        world.Tick(10);
         Assert.NotEqual(1, world.Leader!.Id);
     }
 

@@ -17,7 +17,8 @@ internal sealed class CommitStall(RaftCore core)
     // A healthy cluster commits an entry in far less time: this is 200 ms by default.
     private const int ShortTicks = 4;
 
-    // A command misses a commit or two on its way. If it misses more, this replica may be stuck by itself.
+    // A command misses a commit or two on its way. If it misses more, this replica may be stuck by itself, and only a
+    // longer stall counts.
     private const int MostMissedCommits = 2;
 
     private long _missedCommits;
@@ -25,8 +26,8 @@ internal sealed class CommitStall(RaftCore core)
     private long _ticks;
 
     /// <summary>Whether the writes of all replicas wait alike behind an entry. Any thread may ask.</summary>
-    public bool HoldsUpAll =>
-        Volatile.Read(ref _ticks) >= ShortTicks && Volatile.Read(ref _missedCommits) <= MostMissedCommits;
+    public bool HoldsUpAll => Volatile.Read(ref _ticks)
+        >= (Volatile.Read(ref _missedCommits) <= MostMissedCommits ? ShortTicks : Standing.PatienceTicks);
 
     public bool IsLong => HasLasted(LongTicks);
 

@@ -96,6 +96,29 @@ public sealed class WaitingWriterTests
         await world.StopAllAsync();
     });
 
+    [Fact]
+    public Task It_keeps_its_session_if_its_write_was_late_before_all_disks_hung() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        TimeSpan latency = TimeSpan.Zero;
+        MemberWorld world = await StartAsync(simulation, peers: 3, _ => latency);
+        CoordinationClient client = await ConnectAsync(simulation, world, (byte)((world.Leader % 3) + 1));
+        ICoordinationSession session = client.Session;
+        world.Network.Loses = (_, message) => message is PeerMessage.Commands && latency == TimeSpan.Zero;
+        Task written = client.CreateAsync("/mine").AsTask();
+        for (int i = 0; i < 5; i++)
+            await Task.WhenAll(world.WriteAsync(1), world.PassAsync(100));
+
+        latency = TimeSpan.FromSeconds(20);
+        await world.PassAsync(15_000);
+
+        Assert.Equal((false, true), (written.IsCompleted, session.IsValid));
+        (latency, world.Network.Loses) = (TimeSpan.Zero, static (_, _) => false);
+        await written;
+        await client.DisposeAsync();
+        await world.StopAllAsync();
+    });
+
     [Theory, InlineData(1), InlineData(2), InlineData(3)]
     public Task It_is_not_held_up_by_a_replica_if_only_that_disk_hangs(byte slow) =>
         Simulation.RunAsync(1, async simulation =>

@@ -1,5 +1,4 @@
 using Coordination.Diagnostics;
-using Coordination.Internal;
 using Coordination.Recipes.VirtualIp.Links;
 using Coordination.Vrrp;
 using Coordination.Work;
@@ -37,7 +36,7 @@ internal sealed class VrrpRunner : IAsyncDisposable
     private bool _isTelling;
     private TimeSpan _timerDue = TimeSpan.MaxValue;
     private Completion<bool>? _ended;
-    private long _keptUntil = Timestamps.LongAgo;
+    private long _keptUntil = long.MinValue;
     private int _priority;
     private TimeSpan _patience;
     private bool _isClosed;

@@ -41,8 +41,8 @@ public sealed partial class CoordinationEnsemble
     /// <inheritdoc cref="HeldRequests" />
     internal HeldRequests Held => _state.Held;
 
-    /// <inheritdoc cref="WaitingPings" />
-    internal WaitingPings Pings => _state.Pings;
+    /// <inheritdoc cref="ICommandLog.BarsMoves" />
+    internal bool BarsMoves => _state.Log.BarsMoves;
 
     /// <summary>Whether the cluster has no other member at present. It must wait for no lock.</summary>
     internal Func<bool> IsOnlyMember { get; set; } = static () => false;

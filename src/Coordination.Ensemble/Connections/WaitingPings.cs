@@ -20,9 +20,6 @@ internal sealed class WaitingPings(ServingState state)
 
     public bool IsEmpty => _xids.Count == 0;
 
-    /// <summary>Whether there is no other replica, or none can commit now. It must wait for no lock.</summary>
-    public Func<bool> IsMoveUseless { get; set; } = static () => false;
-
     /// <summary>Notes a ping that has counted as a sign of life.</summary>
     public void Add(EnsembleConnection connection, int xid) => _xids[connection] = xid;
 
@@ -32,7 +29,7 @@ internal sealed class WaitingPings(ServingState state)
     /// <summary>Gives the receipts if the clients would gain nothing by leaving.</summary>
     public void Tick()
     {
-        if (!IsEmpty && IsMoveUseless())
+        if (!IsEmpty && state.Log.HoldsUpAll)
             Confirm();
     }
 

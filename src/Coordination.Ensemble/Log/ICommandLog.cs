@@ -28,6 +28,12 @@ public interface ICommandLog
     /// </summary>
     internal bool HasReserve => !IsBusy;
 
+    /// <summary>Whether no other replica could commit a waiting command sooner.</summary>
+    internal bool HoldsUpAll => false;
+
+    /// <summary>Whether a client may be unable to move its session to another replica. Any thread may ask.</summary>
+    internal bool BarsMoves => false;
+
     /// <summary>Orders a command that has no place yet.</summary>
     /// <param name="command">
     /// The command; <see cref="Command.Zxid"/> and <see cref="Command.TimeMs"/> are not set.

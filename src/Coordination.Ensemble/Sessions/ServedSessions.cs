@@ -254,6 +254,9 @@ internal sealed class ServedSessions
     /// <returns>Whether the process had been paused.</returns>
     public bool Tick(long timestamp, List<ServedSession> due)
     {
+        // A silent client may be waiting at another replica. A suspended replica needs the clock for its readers.
+        if (_state.Log.BarsMoves && !_state.IsSuspended)
+            _clock.Skip(timestamp);
         bool wasPaused = _clock.Advance(timestamp);
         if (wasPaused)
             _state.Counters.Pauses++;

@@ -17,6 +17,9 @@ internal sealed class SessionClock(long tick, long now)
     /// <summary>The tick it has come to.</summary>
     public long Tick => _elapsed / tick;
 
+    /// <summary>Leaves out the time until a timestamp.</summary>
+    public void Skip(long now) => _last = Math.Max(_last, now);
+
     /// <summary>Moves on to a timestamp. After a gap of more than <see cref="PauseTicks"/> by one tick only.</summary>
     /// <returns>Whether there was such a gap.</returns>
     public bool Advance(long now)

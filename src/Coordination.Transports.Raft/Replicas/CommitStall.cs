@@ -29,6 +29,11 @@ internal sealed class CommitStall(RaftCore core)
     public bool HoldsUpAll => Volatile.Read(ref _ticks)
         >= (Volatile.Read(ref _missedCommits) <= MostMissedCommits ? ShortTicks : Standing.PatienceTicks);
 
+    /// <summary>
+    /// Whether it was long at the last tick. The ignored commands include the moves of sessions. Any thread may ask.
+    /// </summary>
+    public bool BarsMoves => Volatile.Read(ref _ticks) >= LongTicks;
+
     public bool IsLong => HasLasted(LongTicks);
 
     /// <summary>Whether it has lasted for 2 s, by default. Third-party writers will soon leave their server.</summary>

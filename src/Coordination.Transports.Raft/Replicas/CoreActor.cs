@@ -46,7 +46,6 @@ internal sealed class CoreActor(
     private readonly OwnCommands _own = new();
     private readonly ForwardedCommands _forwarded = new();
     private readonly HandOver _handOver = new(core);
-    private readonly CommitStall _stall = new(core);
     private readonly SnapshotNotices _notices = new(core, parts, exchanges, roster.Self.ReplicaId, time);
     private readonly Dictionary<long, object?> _syncs = [];
     private readonly List<long> _failedSyncs = [];
@@ -72,8 +71,7 @@ internal sealed class CoreActor(
         .. core.Role == RaftRole.Leader ? exchanges.Figures(core, _syncs.Count) : [],
     ];
 
-    /// <inheritdoc cref="CommitStall.HoldsUpAll" />
-    public bool HasStalled => _stall.HoldsUpAll;
+    public CommitStall Stall { get; } = new(core);
 
     protected override bool IsBrief => true;
 
@@ -136,7 +134,7 @@ internal sealed class CoreActor(
     private void Tick()
     {
         _hasTicked = true;
-        _stall.Tick(_own.HasHandedOn);
+        Stall.Tick(_own.HasHandedOn);
         parts.Links.Tick(core, _self, parts.Peers);
         exchanges.Ask(core, parts.Peers);
         levels.Tick();
@@ -247,7 +245,7 @@ internal sealed class CoreActor(
 
     private void Take(byte peer, PeerMessage.Commands forwarded)
     {
-        if (core.Role != RaftRole.Leader || core.Term != forwarded.Term || _stall.IsLong)
+        if (core.Role != RaftRole.Leader || core.Term != forwarded.Term || Stall.IsLong)
             return; // The sender will find the leader, and start again there. After a stall it does so here.
         ReadOnlyMemory<Proposal> commands = _forwarded.Take(peer, forwarded);
         CommandEntry.SetTime(commands.Span, time.GetUtcNow().ToUnixTimeMilliseconds());
@@ -321,7 +319,7 @@ internal sealed class CoreActor(
                 parts.Peers.Connect(changed.Members);
                 levels.Follow(core);
                 break;
-            case RaftOutput.SendSnapshot send when !_stall.EndangersSessions && _notices.IsSentByAnother(send):
+            case RaftOutput.SendSnapshot send when !Stall.EndangersSessions && _notices.IsSentByAnother(send):
                 Post(new CoreMessage(new RaftInput.SnapshotSent(send.Peer))); // The core asks again after a heartbeat.
                 break;
             case RaftOutput.SendSnapshot send when send.Term == core.Term: // The commit index must be of that term.
@@ -378,7 +376,7 @@ internal sealed class CoreActor(
             if (origin.Replica == _self)
             {
                 _own.OnCommitted(origin.Number);
-                _stall.OnOwnCommit();
+                Stall.OnOwnCommit();
                 _ticksSinceCommit = 0;
             }
         }

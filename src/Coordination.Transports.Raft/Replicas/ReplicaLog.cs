@@ -57,6 +57,10 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     bool ICommandLog.HasReserve => _begun - Volatile.Read(ref _ended) < 2 * MostCommands
         && _begunBytes - Volatile.Read(ref _endedBytes) < MostBytes + (MostBytes / 4);
 
+    bool ICommandLog.HoldsUpAll => isAlone || Core is { Stall.HoldsUpAll: true };
+
+    bool ICommandLog.BarsMoves => Core is { Stall.BarsMoves: true };
+
     public bool TryOrder(in Command command, object? origin, out Zxid zxid, out long timeMs)
     {
         (zxid, timeMs) = (default, 0);

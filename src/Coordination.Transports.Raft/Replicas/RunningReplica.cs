@@ -310,7 +310,6 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         Ensemble.ReplicaFigures = parts.Core.Figures;
         Ensemble.Members = () => Members is { } members ? ConfigText.Write(members) : default;
         Ensemble.IsOnlyMember = () => Members?.Members.Length == 1;
-        Ensemble.Pings.IsMoveUseless = () => IsAlone || parts.Core.HasStalled;
         Ensemble.Places = new StoragePlaces(
             _directory.Storage.Locate(SnapshotFiles.Directory),
             _directory.Storage.Locate(SegmentName.Directory),

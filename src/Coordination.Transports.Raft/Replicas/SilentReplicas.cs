@@ -11,9 +11,10 @@ namespace Coordination.Transports.Raft.Replicas;
 /// has moved to another replica.
 /// </summary>
 /// <remarks>
-/// Silence counts only while this replica leads and runs. It adds up over pauses and terms, or recurring elections
-/// would keep the locks of a dead replica for ever. That is safe, because a disconnected client needs a new attachment,
-/// and each attachment ends the silence. Terms add up only after one of them has counted twice the patience.
+/// Silence counts only while this replica leads and runs, and sessions can move. It adds up over pauses and terms, or
+/// recurring elections would keep the locks of a dead replica for ever. That is safe, because a disconnected client
+/// needs a new attachment, and each attachment ends the silence. Terms add up only after one of them has counted twice
+/// the patience.
 /// </remarks>
 /// <param name="time">The clock.</param>
 /// <param name="patience">The length of the silence after which a replica has disconnected its clients.</param>
@@ -83,7 +84,7 @@ internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience, ILogg
     {
         _stranded.MoveTo(ensemble);
         long now = time.GetTimestamp();
-        if (time.GetElapsedTime(_asked, now) > _pause)
+        if (time.GetElapsedTime(_asked, now) > _pause || ensemble.BarsMoves)
             _countingSince = now;
         _asked = now;
         if (time.GetElapsedTime(_looked, now) < Interval)

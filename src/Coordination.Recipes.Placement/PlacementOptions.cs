@@ -7,7 +7,8 @@ public sealed class PlacementOptions
     /// <summary>
     /// How long a device must be gone before it goes out and its data moves: from 0 to 24 h, 10 minutes by default, as
     /// in Ceph (<c>mon_osd_down_out_interval</c>). The time begins when the session of the device has expired. Until
-    /// the device goes out, the other devices of its groups serve.
+    /// the device goes out, the other devices of its groups serve. A member counts only the time in which it is
+    /// connected, since no device can register during an outage of the ensemble.
     /// </summary>
     public TimeSpan Grace { get; set; } = TimeSpan.FromMinutes(10);
 

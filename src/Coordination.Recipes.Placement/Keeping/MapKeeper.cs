@@ -19,12 +19,15 @@ namespace Coordination.Recipes.Placement;
 /// </remarks>
 internal sealed partial class MapKeeper
 {
+    private static readonly TimeSpan LeastWaitInOutage = TimeSpan.FromSeconds(1);
+
     private readonly ICoordinationClient _client;
     private readonly PlacementPaths _paths;
     private readonly PlacementFollower _follower;
     private readonly PlacementOptions _options;
     private readonly Func<IReadOnlySet<int>> _own;
     private readonly ILogger _logger;
+    private readonly ConnectedClock _connected;
     private readonly VerdictClock _clock;
     private readonly BrokenConnections _broken = new();
 
@@ -46,11 +49,14 @@ internal sealed partial class MapKeeper
         _options = options;
         _own = own;
         _logger = logger;
-        _clock = new VerdictClock(options, client.TimeProvider);
+        _connected = new ConnectedClock(client);
+        _clock = new VerdictClock(options, _connected);
     }
 
-    /// <summary>Keeps the map until it is cancelled, or until the follower ends.</summary>
-    public async Task RunAsync(CancellationToken stop)
+    /// <summary>Keeps the map while the follower runs. Returns when it is cancelled or the client ends.</summary>
+    public Task RunAsync(CancellationToken stop) => Task.WhenAll(_connected.RunAsync(stop), KeepAsync(stop));
+
+    private async Task KeepAsync(CancellationToken stop)
     {
         try
         {
@@ -227,6 +233,9 @@ internal sealed partial class MapKeeper
 
     private async ValueTask WaitAsync(PlacementSnapshot? seen, TimeSpan? atMost, CancellationToken stop)
     {
+        // The rest of a grace does not shrink in an outage, so a tiny rest would keep the loop busy.
+        if (_client.State != ConnectionState.Connected && atMost < LeastWaitInOutage)
+            atMost = LeastWaitInOutage;
         using var patience = new CancellationTokenSource(
             atMost ?? Timeout.InfiniteTimeSpan, _client.TimeProvider);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, patience.Token);

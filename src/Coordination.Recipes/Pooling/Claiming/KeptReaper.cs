@@ -1,10 +1,12 @@
+using Coordination.Recipes.Internal;
 using Coordination.Recipes.Pooling.Accounts;
 
 namespace Coordination.Recipes.Pooling.Claiming;
 
 /// <summary>
 /// Ends the slices that were kept beyond a session and whose time is over. That is so when nobody has written the znode
-/// for that time while this process was looking. So it does not matter what time any clock shows.
+/// for that time while this process was looking. So it does not matter what time any clock shows. An outage does not
+/// count, since nobody can take a slice over during it.
 /// </summary>
 internal sealed class KeptReaper(ICoordinationClient client)
 {
@@ -24,19 +26,24 @@ internal sealed class KeptReaper(ICoordinationClient client)
     // Claims wait meanwhile. A process that has died may have left thousands.
     private const int MostAtOnce = 500;
 
+    private readonly ConnectedClock _clock = new(client);
     private Dictionary<ZPath, (Zxid ChangedAt, long Since)> _seen = [];
     private long? _lookedAt;
+    private Task? _counting;
+
+    /// <summary>Completes when the reaper no longer follows the connection.</summary>
+    public Task Ended => _counting ?? Task.CompletedTask;
 
     /// <summary>Ends them, and removes them from the book.</summary>
     /// <param name="book">The book.</param>
     /// <param name="follower">Reads again what was not answered.</param>
-    /// <param name="cancellationToken">Stops the waiting.</param>
+    /// <param name="cancellationToken">Stops the reaper for good.</param>
     public async ValueTask ReapAsync(PoolBook book, PoolFollower follower, CancellationToken cancellationToken)
     {
-        TimeProvider clock = client.TimeProvider;
-        if (book.Kept.Count == 0 || (_lookedAt is { } before && clock.GetElapsedTime(before) < Rest))
+        if (book.Kept.Count == 0 || (_lookedAt is { } before && _clock.GetElapsedTime(before) < Rest))
             return;
-        long now = clock.GetTimestamp();
+        _counting ??= _clock.RunAsync(cancellationToken);
+        long now = _clock.GetTimestamp();
         _lookedAt = now;
         _seen = book.Kept.ToDictionary(
             static slice => slice.Path,
@@ -44,7 +51,7 @@ internal sealed class KeptReaper(ICoordinationClient client)
                 && seen.ChangedAt == slice.ChangedAt ? seen : (slice.ChangedAt, now));
         SliceEntry[] over =
         [
-            .. book.Kept.Where(slice => clock.GetElapsedTime(_seen[slice.Path].Since, now) > TimeOf(slice))
+            .. book.Kept.Where(slice => _clock.GetElapsedTime(_seen[slice.Path].Since, now) > TimeOf(slice))
                 .Take(MostAtOnce),
         ];
         CoordinationException?[] failures = await Task.WhenAll(

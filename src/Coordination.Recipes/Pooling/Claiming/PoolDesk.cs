@@ -151,6 +151,7 @@ internal sealed partial class PoolDesk : IThreadPoolWorkItem, IAsyncDisposable
 
         _stop.Cancel();
         await loop.ConfigureAwait(false);
+        await _reaper.Ended.ConfigureAwait(false);
     }
 
     void IThreadPoolWorkItem.Execute() => _wake.Writer.TryWrite(true);

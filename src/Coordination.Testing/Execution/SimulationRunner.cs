@@ -147,7 +147,24 @@ internal sealed class SimulationRunner
             Faults = FaultTally.Of(_simulation?.Journal.Struck ?? []),
         };
 
+    // Describing runs code of the test, such as the Message of its exception. Nothing above catches on this thread, so
+    // an exception would end the test process.
     private RunFailure Explain(Exception error)
+    {
+        try
+        {
+            return Describe(error);
+        }
+        catch (Exception untold)
+        {
+            Exception cause = (error as SpawnedBodyException)?.InnerException ?? error;
+            string reason = $"The run threw {cause.GetType().Name}: {ExceptionText.Of(cause)} "
+                + $"Describing it threw {untold.GetType().Name}: {ExceptionText.Of(untold)}";
+            return new RunFailure(reason, cause: null);
+        }
+    }
+
+    private RunFailure Describe(Exception error)
     {
         TracedEvent[] events = [.. _kernel.Trace.Events];
         return new RunFailure(error.Message, error is SpawnedBodyException ? error.InnerException : error)

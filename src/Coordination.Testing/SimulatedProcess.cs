@@ -155,12 +155,12 @@ public sealed class SimulatedProcess
 
     /// <summary>
     /// Moves the wall clock of this machine forward or back, as an administrator or a time service does. Timers and
-    /// timestamps are not affected.
+    /// timestamps are not affected. The clock stays within the range of <see cref="DateTimeOffset"/>.
     /// </summary>
     public void JumpWallClock(TimeSpan by)
     {
         _kernel.CheckThread(Name);
-        _machine.WallClockOffset += by;
+        TimeProvider.JumpWallClock(by);
         _kernel.Tell(Name, "has its wall clock set by", by.ToString());
     }
 

@@ -43,7 +43,7 @@ public sealed class SimulatedTimeProvider : TimeProvider, IWorkScheduler
     public override DateTimeOffset GetUtcNow()
     {
         _kernel.CheckThread(_process.Name);
-        return Begin + _machine.WallClockOffset + new TimeSpan(LocalTicks(_kernel.NowTicks));
+        return WithinCalendar(UnshiftedWallTicks() + _machine.WallClockOffset.Ticks);
     }
 
     /// <inheritdoc />
@@ -70,6 +70,17 @@ public sealed class SimulatedTimeProvider : TimeProvider, IWorkScheduler
 
     internal void Enqueue(SimulatedTimer timer, TimeSpan after, int version) =>
         _kernel.Enqueue(_process, timer, DueTicks(after), version);
+
+    internal void JumpWallClock(TimeSpan by)
+    {
+        DateTimeOffset target = WithinCalendar((Int128)GetUtcNow().Ticks + by.Ticks);
+        _machine.WallClockOffset = new TimeSpan(target.Ticks - UnshiftedWallTicks());
+    }
+
+    private static DateTimeOffset WithinCalendar(Int128 ticks) =>
+        new((long)Int128.Clamp(ticks, 0, DateTimeOffset.MaxValue.Ticks), TimeSpan.Zero);
+
+    private long UnshiftedWallTicks() => Begin.Ticks + LocalTicks(_kernel.NowTicks);
 
     // The whole product would need 128 bits. Their division is slow, and every step of a run asks for the time.
     private static long Scale(long ticks, long times, long by) => (ticks / by * times) + (ticks % by * times / by);

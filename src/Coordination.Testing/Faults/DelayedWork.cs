@@ -6,6 +6,7 @@ namespace Coordination.Testing;
 internal sealed class DelayedWork(TimeProvider timeProvider, Action action) : IThreadPoolWorkItem
 {
     private ITimer? _timer; // Held here so that it is not collected before it fires.
+    private TimeSpan _left;
 
     public void Start(TimeSpan after)
     {
@@ -15,8 +16,10 @@ internal sealed class DelayedWork(TimeProvider timeProvider, Action action) : IT
             return;
         }
 
+        TimeSpan step = after < TimeProviderExtensions.LongestTimer ? after : TimeProviderExtensions.LongestTimer;
+        _left = after - step;
         _timer = timeProvider.CreateTimer(
-            static state => ((DelayedWork)state!).Fire(), this, after, Timeout.InfiniteTimeSpan); // Not null: this.
+            static state => ((DelayedWork)state!).Fire(), this, step, Timeout.InfiniteTimeSpan); // Not null: this.
     }
 
     public void Execute() => action();
@@ -24,6 +27,9 @@ internal sealed class DelayedWork(TimeProvider timeProvider, Action action) : IT
     private void Fire()
     {
         _timer?.Dispose();
-        WorkScheduler.For(timeProvider).Post(this);
+        if (_left > TimeSpan.Zero)
+            Start(_left);
+        else
+            WorkScheduler.For(timeProvider).Post(this);
     }
 }

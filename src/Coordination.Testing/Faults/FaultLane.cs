@@ -90,6 +90,11 @@ internal sealed class FaultLane : IThreadPoolWorkItem
         }
 
         deliver?.Invoke();
+        ScheduleAgain();
+    }
+
+    private void ScheduleAgain()
+    {
         lock (_lock)
         {
             _isDue = false;
@@ -119,7 +124,7 @@ internal sealed class FaultLane : IThreadPoolWorkItem
     }
 
     private long TimestampAfter(TimeSpan time) =>
-        _receiver.GetTimestamp() + (long)(time.TotalSeconds * _receiver.TimestampFrequency);
+        _receiver.GetTimestamp() + (long)(time.Finite().TotalSeconds * _receiver.TimestampFrequency);
 
     // Since its item was queued the link may have been cut, or the message held back.
     private bool IsFirstDue() =>
@@ -144,6 +149,12 @@ internal sealed class FaultLane : IThreadPoolWorkItem
         else if (left == TimeSpan.Zero)
         {
             WorkScheduler.For(_receiver).Post(this);
+        }
+        else if (left > TimeProviderExtensions.LongestTimer)
+        {
+            _timer?.Dispose();
+            _timer = _receiver.CreateTimer(
+                _ => ScheduleAgain(), null, TimeProviderExtensions.LongestTimer, Timeout.InfiniteTimeSpan);
         }
         else
         {

@@ -2,6 +2,7 @@ using Coordination.Testing;
 using Coordination.Testing.Contracts;
 using Coordination.Transports.InMemory;
 using Coordination.Work;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.Testing;
 
@@ -93,6 +94,57 @@ public sealed class EndlessTimeTests
             await simulation.TimeProvider.DelayAsync(60 * Second);
             watcher.TimeProvider.GetUtcNow();
         }, options);
+    }
+
+    [Theory]
+    [InlineData(long.MaxValue)]
+    [InlineData(long.MinValue)]
+    public Task A_wall_clock_stops_at_the_ends_of_the_calendar(long ticks) => Simulation.RunAsync(1, async simulation =>
+    {
+        SimulatedProcess process = simulation.Spawn("a", _ => Task.CompletedTask);
+        DateTimeOffset end = ticks > 0 ? DateTimeOffset.MaxValue : DateTimeOffset.MinValue;
+
+        process.JumpWallClock(new TimeSpan(ticks));
+        process.JumpWallClock(new TimeSpan(ticks));
+        Assert.Equal(end, process.TimeProvider.GetUtcNow());
+
+        await simulation.TimeProvider.DelayAsync(Second);
+        Assert.Equal(ticks > 0 ? end : end + Second, process.TimeProvider.GetUtcNow());
+        process.JumpWallClock(-Second);
+        Assert.Equal(ticks > 0 ? end - Second : end, process.TimeProvider.GetUtcNow());
+    });
+
+    [Theory]
+    [InlineData(50 * TimeSpan.TicksPerDay, 0)]
+    [InlineData(50 * TimeSpan.TicksPerDay, 1)]
+    [InlineData(long.MaxValue, 1)]
+    public void A_latency_may_be_longer_than_a_real_timer_waits(long ticks, double refusal)
+    {
+        var faults = new Faults { MinLatency = new(ticks), MaxLatency = new(ticks), RefuseConnection = refusal };
+        var sink = new RecordingSink();
+
+        new FaultTransport(new EchoTransport(), faults, seed: 1, TimeProvider.System).Open(sink);
+
+        Assert.Null(sink.Closed);
+    }
+
+    [Theory]
+    [InlineData(100 * TimeSpan.TicksPerDay, 1)]
+    [InlineData(long.MaxValue, 0)]
+    public void A_long_latency_passes_in_full_outside_a_simulation(long ticks, int arrived)
+    {
+        var clock = new FakeTimeProvider();
+        var echo = new EchoTransport();
+        var faults = new Faults { MinLatency = new(ticks), MaxLatency = new(ticks) };
+        new FaultTransport(echo, faults, seed: 1, clock).Open(new RecordingSink());
+
+        for (int day = 0; day < 100; day++)
+        {
+            Assert.Empty(echo.Connections);
+            clock.Advance(TimeSpan.FromDays(1));
+        }
+
+        Assert.Equal(arrived, echo.Connections.Count);
     }
 
     [Fact]

@@ -4,6 +4,7 @@ using Coordination.Recipes.Election;
 using Coordination.Recipes.Snapshots;
 using Coordination.Recipes.VirtualIp.Links;
 using Coordination.Recipes.VirtualIp.Tracking;
+using Coordination.Recipes.WaitingLine;
 using Microsoft.Extensions.Logging;
 
 namespace Coordination.Recipes.VirtualIp.Ownership;
@@ -18,6 +19,8 @@ namespace Coordination.Recipes.VirtualIp.Ownership;
 /// </remarks>
 internal sealed partial class TreeArbiter : IArbiter
 {
+    private static readonly ArbiterNews StandingBy = new(VirtualIpState.Backup, "another process can own the address");
+
     private readonly ICoordinationClient _client;
     private readonly ZPath _path;
     private readonly TreeOptions _options;
@@ -31,6 +34,7 @@ internal sealed partial class TreeArbiter : IArbiter
     private Task _running = Task.CompletedTask;
     private Fitness _fitness;
     private TreeTerm? _term;
+    private bool _isCandidacyRefused;
 
     public TreeArbiter(
         ICoordinationClient client, ZPath path, TreeOptions options, IAddressLink link, ILoggerFactory? logs,
@@ -110,7 +114,7 @@ internal sealed partial class TreeArbiter : IArbiter
                 continue;
             }
 
-            _tell(new ArbiterNews(VirtualIpState.Backup, "another process can own the address"));
+            _tell(StandingBy);
             await StandAsync(wish, end).ConfigureAwait(false);
             seen = null;
         }
@@ -119,7 +123,14 @@ internal sealed partial class TreeArbiter : IArbiter
     /// <summary>Stands in the election until the wish is out of date.</summary>
     private async ValueTask StandAsync(Wish wish, CancellationToken end)
     {
-        var options = new ElectionOptions { Id = _options.Id, Priority = wish.Priority, LoggerFactory = _logs };
+        var options = new ElectionOptions
+        {
+            Id = _options.Id,
+            Priority = wish.Priority,
+            LoggerFactory = _logs,
+            OnRefused = OnRefused,
+            OnStandby = OnAdmitted,
+        };
         LeaderElection election = _client.Election(_path, options);
         using var over = CancellationTokenSource.CreateLinkedTokenSource(end);
         Task outdated = WaitForOtherWishAsync(wish, over.Token);
@@ -135,6 +146,22 @@ internal sealed partial class TreeArbiter : IArbiter
         {
             // It stands again with the new priority, or not at all.
         }
+    }
+
+    private void OnRefused(Exception failure)
+    {
+        if (failure is not RequestRejectedException refused || PassingRefusal.Is(refused))
+            return;
+        _isCandidacyRefused = true;
+        _tell(new ArbiterNews(VirtualIpState.Fault, $"the ensemble refuses its candidacy with {refused.Code}"));
+    }
+
+    // A fault of the interface stays: only a term shows whether that is over.
+    private void OnAdmitted()
+    {
+        if (_isCandidacyRefused)
+            _tell(StandingBy);
+        _isCandidacyRefused = false;
     }
 
     private async Task WaitForOtherWishAsync(Wish entered, CancellationToken over)
@@ -157,6 +184,7 @@ internal sealed partial class TreeArbiter : IArbiter
     private async Task OwnAsync(LeaderElection election, Leadership leadership, CancellationToken ends)
     {
         ends.ThrowIfCancellationRequested(); // Another host can lead without this one taking the addresses first.
+        OnAdmitted();
         var term = new TreeTerm(_client, election, _options.Preempts);
         using var addresses = new ProvenAddresses(_link, leadership, _client.TimeProvider, term.Refuse);
         if (!addresses.TryTake())

@@ -46,6 +46,7 @@ internal sealed partial class Campaign(LeaderElection election, ElectionOptions 
             delay = _backoff.Next(TimeSpan.Zero);
             Log.CandidacyRefused(
                 logger, options.Id, election.Path, delay.TotalMilliseconds, LoggedReason.Of(refused));
+            options.OnRefused?.Invoke(refused);
         }
 
         await _clock.DelayAsync(delay, cancellationToken).ConfigureAwait(false);

@@ -32,6 +32,12 @@ public sealed class ElectionOptions
     /// <summary>The log for terms and their failures. Default: null, the client's log.</summary>
     public ILoggerFactory? LoggerFactory { get; set; }
 
+    /// <summary>Called if a campaign's candidacy has failed, before the delay until the next one.</summary>
+    internal Action<Exception>? OnRefused { get; init; }
+
+    /// <summary>Called when the candidate waits behind another one.</summary>
+    internal Action? OnStandby { get; init; }
+
     internal void Validate()
     {
         ArgumentNullException.ThrowIfNull(Id);

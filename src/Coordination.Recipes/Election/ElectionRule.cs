@@ -20,6 +20,9 @@ internal sealed partial class ElectionRule(ContenderLine line, string id, ILogge
     /// <summary>The stat of the election's znode after the write that granted; set once the candidate leads.</summary>
     public Stat Grant { get; private set; }
 
+    /// <inheritdoc cref="ElectionOptions.OnStandby" />
+    public Action? OnStandby { get; init; }
+
     public async ValueTask<Turn?> LookAsync(
         Contender mine, WatchSet watches, CancellationToken cancellationToken)
     {
@@ -57,6 +60,7 @@ internal sealed partial class ElectionRule(ContenderLine line, string id, ILogge
             return;
         _leader = leader;
         Log.StandsBy(logger, id, line.Parent, leader);
+        OnStandby?.Invoke();
     }
 
     // A leader that hands over writes the successor's znode, which wakes the successor whatever else it watches.

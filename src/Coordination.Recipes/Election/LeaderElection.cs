@@ -51,7 +51,7 @@ public sealed class LeaderElection
     /// (<see cref="ErrorCode.NoAuth"/>).</exception>
     public async ValueTask<Leadership> WaitAsync(CancellationToken cancellationToken = default)
     {
-        var rule = new ElectionRule(_line, _options.Id, _logger);
+        var rule = new ElectionRule(_line, _options.Id, _logger) { OnStandby = _options.OnStandby };
         var waiter = new TurnWaiter(_line, rule);
         string label = CandidateName.Label(_options.Priority);
         Contender? mine = await waiter.AcquireAsync(

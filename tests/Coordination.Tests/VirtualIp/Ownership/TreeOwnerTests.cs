@@ -249,6 +249,28 @@ public sealed class TreeOwnerTests
         }).Ended;
     });
 
+    [Fact]
+    public Task A_process_is_at_fault_while_the_ensemble_refuses_its_candidacy() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        simulation.InMemory();
+        await simulation.Spawn("first", async process =>
+        {
+            await using VirtualIpOwner owner = Start(process, _first);
+            await owner.WaitForOwnershipAsync();
+            await process.Client.SetAclAsync(Path, [new Acl(Permissions.All & ~Permissions.Create, AuthId.Anyone)]);
+
+            await using VirtualIpOwner standby = Start(process, _second);
+            await process.TimeProvider.DelayAsync(5 * Second);
+            Assert.Equal(VirtualIpState.Fault, standby.Status.State);
+            Assert.Contains("NoAuth", standby.Status.Reason, StringComparison.Ordinal);
+
+            await process.Client.SetAclAsync(Path, Acl.Open);
+            await process.TimeProvider.DelayAsync(30 * Second);
+            Assert.Equal(VirtualIpState.Backup, standby.Status.State);
+        }).Ended;
+    });
+
     private static VirtualIpOwner Start(
         SimulatedProcess process, FakeLink link, int priority = 100, bool preempts = false) =>
         Create(process, link, priority, preempts).Begin();

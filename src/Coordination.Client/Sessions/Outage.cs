@@ -41,6 +41,10 @@ internal sealed partial class Outage(LongWaits waits, IReadOnlyList<ITransport> 
     public bool AwaitsReplica =>
         transports.Any(static transport => transport is IExplainedTransport { IsStarting: true });
 
+    /// <summary>Whether such a replica has failed, so that it will never catch up.</summary>
+    public bool AwaitsFailedReplica =>
+        transports.Any(static transport => transport is IExplainedTransport { HasFailed: true, IsStarting: true });
+
     /// <summary>A connection has ended, or could not be made.</summary>
     public void Closed(CloseReason why) => _last = why;
 

@@ -22,11 +22,7 @@ public sealed class ReplicaReadinessTests : IDisposable
     {
         await using InMemoryEnsemble elsewhere = InMemoryEnsemble.Start();
         await using RaftReplica own = Start(1);
-        HostApplicationBuilder builder = Hosts.Builder();
-        builder.AddCoordination(c => c.UseInMemory(elsewhere).UseRaft(own));
-        builder.Services.AddHealthChecks().AddCoordination();
-        using IHost host = builder.Build();
-        await host.StartAsync(Stop);
+        using IHost host = await StartHostAsync(elsewhere, own);
         Assert.False(await IsReadyAsync(host));
 
         await using RaftReplica other = Start(2);
@@ -39,9 +35,37 @@ public sealed class ReplicaReadinessTests : IDisposable
         await host.StopAsync(Stop);
     }
 
+    [Fact]
+    public async Task A_host_that_can_never_become_ready_is_not_live()
+    {
+        await using InMemoryEnsemble elsewhere = InMemoryEnsemble.Start();
+        await using RaftReplica own = Start(1);
+        using IHost host = await StartHostAsync(elsewhere, own);
+        Assert.Equal(HealthStatus.Healthy, (await CheckAsync(host, "coordination-live")).Status);
+
+        own.Ensemble.Fail(new IOException("The reason."));
+
+        HealthReportEntry live = await CheckAsync(host, "coordination-live");
+        Assert.Equal(HealthStatus.Unhealthy, live.Status);
+        Assert.Contains("The reason.", live.Description, StringComparison.Ordinal);
+        await host.StopAsync(Stop);
+    }
+
+    private static async Task<IHost> StartHostAsync(InMemoryEnsemble elsewhere, RaftReplica own)
+    {
+        HostApplicationBuilder builder = Hosts.Builder();
+        builder.AddCoordination(c => c.UseInMemory(elsewhere).UseRaft(own));
+        builder.Services.AddHealthChecks().AddCoordination();
+        IHost host = builder.Build();
+        await host.StartAsync(Stop);
+        return host;
+    }
+
     private static async Task<bool> IsReadyAsync(IHost host) =>
-        (await host.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(Stop))
-        .Entries["coordination-ready"].Status == HealthStatus.Healthy;
+        (await CheckAsync(host, "coordination-ready")).Status == HealthStatus.Healthy;
+
+    private static async Task<HealthReportEntry> CheckAsync(IHost host, string name) =>
+        (await host.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(Stop)).Entries[name];
 
     private RaftReplica Start(byte id) => RaftReplica.Start(
         new RaftReplicaOptions { Replica = id, Peers = _members, Directory = Path.Combine(_directory, $"{id}") });

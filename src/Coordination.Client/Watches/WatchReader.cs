@@ -15,6 +15,9 @@ internal sealed class WatchReader : IThreadPoolWorkItem
     /// <summary>A larger subtree is not compared znode by znode. Its streams only learn that it has changed.</summary>
     private const int MostCompared = 4_096;
 
+    /// <summary>Nor is it compared after this many listings that a new gap has outdated.</summary>
+    private const int MostOutdated = 3;
+
     private readonly ClientCore _core;
     private readonly Func<ValueTask<bool>> _tryRead;
     private readonly Action<WatchHub, Exception> _fail;
@@ -37,13 +40,16 @@ internal sealed class WatchReader : IThreadPoolWorkItem
     public static void StartDifference(ClientCore core, SharedWatch watch)
     {
         bool isTooLong = false; // It stays set, because each listing that breaks connections causes another gap.
+        int listings = 0;
         core.Scheduler.Post(new WatchReader(core, TryReadAsync, (hub, error) => hub.Fail(watch, error)));
 
         async ValueTask<bool> TryReadAsync()
         {
             try
             {
-                return await TryReadDifferenceAsync(core, watch, isTooLong).ConfigureAwait(false);
+                bool isTold = await TryReadDifferenceAsync(core, watch, isTooLong).ConfigureAwait(false);
+                isTooLong |= watch.IsRecursive && ++listings >= MostOutdated;
+                return isTold;
             }
             catch (CoordinationException error) when (watch.IsRecursive && !isTooLong
                 && error.Code is ErrorCode.MarshallingError or ErrorCode.ConnectionLoss)

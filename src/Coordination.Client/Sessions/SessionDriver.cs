@@ -298,9 +298,10 @@ internal sealed partial class SessionDriver
 
         if (_machine.IsLapsed)
             Log.SessionCleared(_logger, grant.Ticket.Id);
+        bool mayHold = _machine.IsLapsed ? !KeptEphemerals.IsEmpty : grant.Ticket.Id == _options.Resume?.Id;
         new SessionPreparation(
             _pipe, _machine, _core.Clock, KeptEphemerals, hasBegunAnew => _hasBegunAnew = hasBegunAnew)
-            .Begin(_machine.IsLapsed);
+            .Begin(_machine.IsLapsed, needsCommit: mayHold && !grant.RemembersAnswers);
     }
 
     private void Begin()

@@ -334,7 +334,7 @@ internal sealed class SessionMachine
             return;
         }
 
-        if (!isResumed && (IsLapsed || _terms.IsFromZero))
+        if (!isResumed && (IsLapsed || _terms.IsFromZero || (_resume is not null && !answer.RemembersAnswers)))
         {
             Phase = SessionPhase.Preparing;
             Put(SessionOutputKind.Prepare);

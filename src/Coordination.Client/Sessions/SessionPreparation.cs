@@ -40,7 +40,19 @@ internal sealed class SessionPreparation(
     private int _version;
 
     /// <param name="isLapsed">Whether the session may have ephemeral znodes.</param>
-    public void Begin(bool isLapsed) => Ask(new SyncRequest(ZPath.Root), answer =>
+    /// <param name="needsCommit">
+    /// Whether it may come into force with leases, on Apache ZooKeeper. A deposed leader there answers all but writes,
+    /// while its successor lets the session expire. So the handshake proves nothing until a write is answered.
+    /// </param>
+    public void Begin(bool isLapsed, bool needsCommit)
+    {
+        if (needsCommit)
+            Ask(new MultiRequest([new CheckVersionRequest(ZPath.Root, -1)]), _ => Sync(isLapsed));
+        else
+            Sync(isLapsed);
+    }
+
+    private void Sync(bool isLapsed) => Ask(new SyncRequest(ZPath.Root), answer =>
     {
         _hasBegunAnew = answer.Zxid < pipe.LastZxid;
         if (isLapsed && answer.Code == ErrorCode.NotReadOnly)
@@ -82,7 +94,7 @@ internal sealed class SessionPreparation(
         if (answer.Code == ErrorCode.NoNode)
         {
             _left.Clear();
-            Begin(isLapsed: true); // Somebody else has deleted one.
+            Sync(isLapsed: true); // Somebody else has deleted one.
         }
         else if (answer.Code != ErrorCode.Ok)
         {

@@ -191,7 +191,11 @@ public sealed class ForeignSessionTests
             options.Resume = new SessionTicket(new SessionId(1), default);
         });
         _scripted.Server.Accept(timeoutMs: 10_000, remembersAnswers: false);
+        Pass(seconds: 0, check: null);
+        Assert.False(Client.Session.IsValid); // A deposed leader answers a handshake and a sync too.
+        Pass(seconds: 0);
         ICoordinationSession session = Client.Session;
+        Assert.True(session.IsValid);
 
         Pass(seconds: 9, check);
 
@@ -207,10 +211,12 @@ public sealed class ForeignSessionTests
         Pass(seconds: 9, check: null);
 
         _scripted.Server.Accept(timeoutMs: 10_000, remembersAnswers: false);
+        Pass(seconds: 1, check: null);
+        Assert.Equal(!isKept, Client.Session.IsValid);
         Pass(seconds: 10);
 
         Assert.True(Client.Session.IsValid);
-        Assert.Equal(isKept, Checks > 0);
+        Assert.InRange(Checks, isKept ? 2 : 0, isKept ? 10 : 0);
     }
 
     [Fact]

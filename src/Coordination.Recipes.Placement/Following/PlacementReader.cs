@@ -55,17 +55,7 @@ internal sealed class PlacementReader(ICoordinationClient client, PlacementPaths
         ImmutableSortedDictionary<int, DeviceView>.Builder seen = views.ToBuilder();
         foreach (int[] some in devices.Chunk(DevicesPerRead))
         {
-            // The records come before the ephemeral znodes: DeviceView says why.
-            IRequest[] reads =
-            [
-                .. some.Select(device => (IRequest)new GetDataRequest(paths.DeviceOf(device))),
-                .. some.Select(device => (IRequest)new GetDataRequest(paths.UpOf(device))),
-            ];
-
-            // Each batch is repeated by itself: a busy server almost always refuses at least one of many.
-            IReadOnlyList<OperationResult> results = await RepeatedCall.UntilAnsweredAsync(
-                client, token => client.ReadManyAsync(reads, null, token), PassingRefusal.Is, cancellationToken)
-                .ConfigureAwait(false);
+            IReadOnlyList<OperationResult> results = await ReadAsync(some, cancellationToken).ConfigureAwait(false);
             for (int i = 0; i < some.Length; i++)
             {
                 DeviceView view = ViewOf(some[i], results[i], results[some.Length + i]);
@@ -77,6 +67,33 @@ internal sealed class PlacementReader(ICoordinationClient client, PlacementPaths
         }
 
         return seen.ToImmutable();
+    }
+
+    /// <summary>Returns those of some devices that have a znode which this client has no right to read.</summary>
+    public async ValueTask<HashSet<int>> FindHiddenAsync(IEnumerable<int> devices, CancellationToken cancellationToken)
+    {
+        HashSet<int> hidden = [];
+        foreach (int[] some in devices.Chunk(DevicesPerRead))
+        {
+            IReadOnlyList<OperationResult> results = await ReadAsync(some, cancellationToken).ConfigureAwait(false);
+            hidden.UnionWith(some.Concat(some).Where((_, i) => results[i].Code == ErrorCode.NoAuth));
+        }
+
+        return hidden;
+    }
+
+    /// <summary>Reads the records, and then the ephemeral znodes. <see cref="DeviceView"/> says why.</summary>
+    private ValueTask<IReadOnlyList<OperationResult>> ReadAsync(int[] devices, CancellationToken cancellationToken)
+    {
+        IRequest[] reads =
+        [
+            .. devices.Select(device => (IRequest)new GetDataRequest(paths.DeviceOf(device))),
+            .. devices.Select(device => (IRequest)new GetDataRequest(paths.UpOf(device))),
+        ];
+
+        // Each batch is repeated by itself: a busy server almost always refuses at least one of many.
+        return RepeatedCall.UntilAnsweredAsync(
+            client, token => client.ReadManyAsync(reads, null, token), PassingRefusal.Is, cancellationToken);
     }
 
     private static DeviceView ViewOf(int device, OperationResult record, OperationResult up)

@@ -107,11 +107,35 @@ internal sealed partial class MapKeeper
         if (due.Count == 0)
             return next;
 
-        if (CarryOut(snapshot, due) is { } map)
+        if (await TrySpareHiddenAsync(due, stop).ConfigureAwait(false) && CarryOut(snapshot, due) is { } map)
             await TryWriteAsync(snapshot, map, due, stop).ConfigureAwait(false);
 
         // Usually the next version of the map comes before this time, and nothing is left to do.
         return next < _options.Stagger ? next : _options.Stagger;
+    }
+
+    /// <summary>
+    /// Removes the verdicts against devices that this process has no right to read. Such a device only seems to be
+    /// gone. Its proof could also fail each time, and with it all other verdicts of the transaction.
+    /// </summary>
+    /// <returns>False if the ensemble has not said which they are.</returns>
+    private async ValueTask<bool> TrySpareHiddenAsync(List<Verdict> due, CancellationToken stop)
+    {
+        try
+        {
+            Verdict[] absences = [.. due.Where(static verdict => verdict.Kind == VerdictKind.Out)];
+            HashSet<int> hidden = await new PlacementReader(_client, _paths)
+                .FindHiddenAsync(absences.Select(static verdict => verdict.Device), stop).ConfigureAwait(false);
+            foreach (Verdict verdict in absences.Where(verdict => hidden.Contains(verdict.Device)))
+                Refuse(verdict, "This process has no right to read the znodes of the device.");
+            due.RemoveAll(_refused.Contains);
+            return true;
+        }
+        catch (CoordinationException failure)
+        {
+            TellOnce(failure);
+            return false;
+        }
     }
 
     /// <summary>Returns the bytes of the map after the due verdicts; null if none of them is possible.</summary>

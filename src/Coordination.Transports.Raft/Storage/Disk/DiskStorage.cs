@@ -13,6 +13,7 @@ internal sealed class DiskStorage(string root) : IStorage
     private const int MostHeld = 64;
 
     private readonly string _root = Path.TrimEndingDirectorySeparator(Path.GetFullPath(root));
+    private (string Name, SafeFileHandle? Handle) _locked;
 
     public SpareFiles Spares { get; init; } = new(Path.GetFullPath(root));
 
@@ -141,7 +142,14 @@ internal sealed class DiskStorage(string root) : IStorage
         }
     });
 
-    public void SyncDirectory(string name) => Posix.SyncDirectory(Locate(name));
+    // The log's directory is synced for each new segment. That must work while no file handle is free.
+    public void SyncDirectory(string name)
+    {
+        if (_locked is { Handle: { IsClosed: false } handle } && _locked.Name == name)
+            Posix.SyncDirectory(handle, Locate(name));
+        else
+            Posix.SyncDirectory(Locate(name));
+    }
 
     public IDisposable Lock(string name, string directory) => Do<IDisposable>(name, DiskError.Locked, path =>
     {
@@ -151,7 +159,8 @@ internal sealed class DiskStorage(string root) : IStorage
             Posix.Lock(handle, path);
             string beside = Locate(directory);
             Make(beside);
-            return new Hold(handle, Posix.LockDirectory(beside));
+            _locked = (directory, Posix.LockDirectory(beside));
+            return new Hold(handle, _locked.Handle);
         }
         catch
         {

@@ -47,8 +47,12 @@ internal static partial class Posix
             return;
 
         using SafeFileHandle directory = OpenDirectory(path);
-        Repeat(directory, static handle => FSync(handle), path, "synced");
+        SyncDirectory(directory, path);
     }
+
+    /// <inheritdoc cref="SyncDirectory(string)" />
+    public static void SyncDirectory(SafeFileHandle directory, string path) =>
+        Repeat(directory, static handle => FSync(handle), path, "synced");
 
     /// <summary>
     /// Locks an open file. .NET also does this when it opens a file without sharing. But a setting turns that off, and

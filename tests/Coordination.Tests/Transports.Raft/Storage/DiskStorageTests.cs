@@ -26,6 +26,22 @@ public sealed class DiskStorageTests : IDisposable
         }
     }
 
+    /// <summary>Under another name it cannot be opened, as if no file handle were free.</summary>
+    [Fact]
+    public void The_locked_directory_is_synced_without_opening_it()
+    {
+        if (!OperatingSystem.IsLinux())
+            throw TestPlatform.Needs("Linux");
+
+        using (OpenMember(_storage))
+        {
+            Directory.Move(_storage.Locate(SegmentName.Directory), _storage.Locate("elsewhere"));
+            Assert.Null(Record.Exception(() => _storage.SyncDirectory(SegmentName.Directory)));
+        }
+
+        Assert.Throws<StorageException>(() => _storage.SyncDirectory(SegmentName.Directory));
+    }
+
     /// <summary>Its handle comes from a stream that nobody keeps.</summary>
     [Fact]
     public void A_new_file_stays_open_after_a_garbage_collection()

@@ -41,20 +41,10 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     public void CheckOwnAddress() => AtOwnAddress((security, address) =>
     {
         IPEndPoint own = OwnAddress(security, address);
-        try
-        {
-            Try(own);
-        }
-        catch (SocketException error) when (MayListenEverywhere(error, address, security))
-        {
-            Try(new IPEndPoint(PeerAddress.All, own.Port));
-        }
-
-        static void Try(IPEndPoint endPoint)
-        {
-            using Socket socket = PeerAddress.SocketFor(endPoint);
-            socket.Bind(endPoint);
-        }
+        if (IsStale(own, address, security))
+            own = new IPEndPoint(PeerAddress.All, own.Port);
+        using Socket socket = PeerAddress.SocketFor(own);
+        socket.Bind(own);
     });
 
     public void Start(IPeerReceiver receiver, Func<ReplicaIdentity> identity) =>
@@ -304,9 +294,8 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
 
     private bool MayLeaveLoopback(PeerSecurity security) => !security.IsNone || options.AllowUnauthenticatedPeers;
 
-    private bool MayListenEverywhere(SocketException error, string own, PeerSecurity security) =>
-        error.SocketErrorCode == SocketError.AddressNotAvailable
-        && PeerAddress.HasName(own) && MayLeaveLoopback(security);
+    private bool IsStale(IPEndPoint resolved, string own, PeerSecurity security) =>
+        PeerAddress.HasName(own) && MayLeaveLoopback(security) && !MachineAddresses.Has(resolved.Address);
 
     /// <summary>
     /// The address on which this replica listens. Without authentication it must be a loopback address, unless the
@@ -335,18 +324,12 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     /// </summary>
     private PeerListener Bind(IPEndPoint address, string own, PeerLinks links)
     {
-        PeerListener listener;
-        bool isLocal = IPAddress.IsLoopback(address.Address);
-        try
-        {
-            listener = new PeerListener(_self, address, links, _scheduler);
-        }
-        catch (SocketException error) when (MayListenEverywhere(error, own, links.Security))
-        {
-            listener = new PeerListener(_self, new IPEndPoint(PeerAddress.All, address.Port), links, _scheduler);
-            isLocal = false;
+        bool isStale = IsStale(address, own, links.Security);
+        IPEndPoint at = isStale ? new IPEndPoint(PeerAddress.All, address.Port) : address;
+        var listener = new PeerListener(_self, at, links, _scheduler);
+        bool isLocal = IPAddress.IsLoopback(at.Address);
+        if (isStale)
             PeerLog.ListensEverywhere(logger, _self, own, address.Address);
-        }
 
         // Only programs of this machine reach a loopback address, and most clusters begin there.
         if (links.Security.IsNone)

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Coordination.Transports.Raft.Peers;
 
@@ -8,14 +7,8 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <summary>Finds the member that has an address of this machine.</summary>
 internal static class LocalPeer
 {
-    public static RaftPeer Find(IReadOnlyList<RaftPeer> members) => Find(
-        members,
-        [
-            .. NetworkInterface.GetAllNetworkInterfaces()
-                .SelectMany(card => card.GetIPProperties().UnicastAddresses).Select(unicast => unicast.Address),
-        ],
-        Dns.GetHostAddresses,
-        Dns.GetHostName());
+    public static RaftPeer Find(IReadOnlyList<RaftPeer> members) =>
+        Find(members, MachineAddresses.List(), Dns.GetHostAddresses, Dns.GetHostName());
 
     /// <param name="members">All members.</param>
     /// <param name="own">The addresses of this machine.</param>
@@ -32,10 +25,16 @@ internal static class LocalPeer
         ];
 
         // The name of a new pod is not resolved yet, or still means the pod before it.
+        RaftPeer[] named = [.. members.Where(member => PeerAddress.HasName(member.Address) && IsNamed(member, name))];
         if (local.Length == 0)
-            local = [.. members.Where(member => PeerAddress.HasName(member.Address) && IsNamed(member, name))];
+            local = named;
         return local switch
         {
+            // With the wrong number, an empty directory could replace another member.
+            [RaftPeer one] when named is [RaftPeer other] && one != other && PeerAddress.HasName(one.Address) =>
+                throw new InvalidOperationException(
+                    $"This machine has the address of {Describe(local)}, but the name of {Describe(named)}. The DNS "
+                    + "may be out of date. Start again later, or give each replica its number."),
             [RaftPeer one] => one,
             [] => throw new InvalidOperationException(
                 $"None of the members {Describe(members)} has an address of this machine, which has "

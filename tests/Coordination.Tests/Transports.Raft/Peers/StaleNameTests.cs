@@ -12,8 +12,7 @@ namespace Coordination.Tests.Transports.Raft.Peers;
 
 /// <summary>
 /// The name of a replica still means the address of the pod that it has replaced. It is the only member, so it dials
-/// nothing. A machine may let programs bind any address (Linux: <c>ip_nonlocal_bind</c>). There the replica cannot tell
-/// that the address is another machine's, and listens on it.
+/// nothing. A machine may let programs bind any address (Linux: <c>ip_nonlocal_bind</c>).
 /// </summary>
 public sealed class StaleNameTests : IDisposable
 {
@@ -28,15 +27,9 @@ public sealed class StaleNameTests : IDisposable
     public void Dispose() => _log.Dispose();
 
     [Fact]
-    public async Task The_replica_listens_on_all_addresses_if_it_cannot_bind_the_old_one()
+    public async Task The_replica_listens_on_all_addresses()
     {
         await using TcpPeers peers = Start(Name, new RaftReplicaOptions { PeerSecret = "secret" });
-
-        if (BindsOldAddress)
-        {
-            AssertListensOnlyOnOldAddress();
-            return;
-        }
 
         Assert.Equal(SocketError.AddressAlreadyInUse, TryBind(IPAddress.Loopback, _port));
         Assert.Contains($"means {OldAddress}", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);

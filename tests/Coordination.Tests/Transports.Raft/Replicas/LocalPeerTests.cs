@@ -27,6 +27,29 @@ public sealed class LocalPeerTests
     }
 
     [Fact]
+    public void A_pod_with_the_former_address_of_another_does_not_take_its_number()
+    {
+        RaftPeer[] pods = [new(1, "orders-0.orders:7101"), new(2, "orders-1.orders:7101")];
+        IPAddress[] own = [IPAddress.Parse("192.0.2.9")];
+
+        Exception error = Assert.Throws<InvalidOperationException>(
+            () => LocalPeer.Find(pods, own, host => host == "orders-0.orders" ? own : [], name: "orders-1"));
+
+        Assert.StartsWith(
+            "This machine has the address of 1=orders-0.orders:7101, but the name of 2=", error.Message,
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_name_that_several_members_begin_with_does_not_matter()
+    {
+        RaftPeer[] sites = [new(1, "db.east:7101"), new(2, "db.west:7101")];
+        IPAddress[] own = [IPAddress.Parse("192.0.2.9")];
+
+        Assert.Equal(2, LocalPeer.Find(sites, own, host => host == "db.west" ? own : [], name: "db").Id);
+    }
+
+    [Fact]
     public void A_loopback_address_belongs_to_every_machine() =>
         Assert.Equal(2, RaftPeer.FindLocal([Members[3], new(2, "127.0.1.1:7101")]).Id);
 

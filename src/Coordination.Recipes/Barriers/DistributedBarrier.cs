@@ -94,10 +94,13 @@ public sealed class DistributedBarrier
 
     private async ValueTask CreateZnodeAsync(CancellationToken cancellationToken)
     {
+        bool isFirst = false;
         while (true)
         {
             try
             {
+                if (isFirst)
+                    await ContainerParent.EnsureAsync(_client, Path.Parent, cancellationToken).ConfigureAwait(false);
                 await _client.CreateAsync(Path, cancellationToken: cancellationToken).ConfigureAwait(false);
                 return;
             }
@@ -105,9 +108,15 @@ public sealed class DistributedBarrier
             {
                 return;
             }
-            catch (RequestRejectedException missing) when (missing.Code == ErrorCode.NoNode)
+            catch (RequestRejectedException missing) when (
+                missing.Code == ErrorCode.NoNode && !ContainerParent.IsOfRoot(missing))
             {
-                await ContainerParent.EnsureAsync(_client, Path.Parent, cancellationToken).ConfigureAwait(false);
+                isFirst = true;
+            }
+            catch (OperationCanceledException) when (isFirst)
+            {
+                _ = ContainerParent.AbandonAsync(_client, Path.Parent);
+                throw;
             }
         }
     }

@@ -31,6 +31,9 @@ internal sealed class OwnZnode(ICoordinationClient client, ZPath path, PresentZn
     // The znode that the last creation was to replace. If it is found again, it does not come from that creation.
     private Zxid? _replaced;
 
+    // Whether the parent was created for a znode that has not followed yet.
+    private bool _isParentUnused;
+
     public ZPath Path => path;
 
     /// <summary>The czxid of the last znode that was known as its own; null before the first.</summary>
@@ -42,6 +45,13 @@ internal sealed class OwnZnode(ICoordinationClient client, ZPath path, PresentZn
     {
         IsLeftOver = found is { } old && IsLeftOver(old),
     };
+
+    /// <summary>Creates its parent, if that is missing.</summary>
+    public ValueTask EnsureParentAsync(CancellationToken cancellationToken)
+    {
+        _isParentUnused = true;
+        return ContainerParent.EnsureAsync(client, path.Parent, cancellationToken);
+    }
 
     /// <summary>Creates it, in place of an earlier one if there is one.</summary>
     /// <param name="replaced">The earlier znode; null if there is none.</param>
@@ -96,6 +106,7 @@ internal sealed class OwnZnode(ICoordinationClient client, ZPath path, PresentZn
     public bool TryClaim(Zxid created)
     {
         _isInDoubt = false;
+        _isParentUnused = false;
         if (!_claims.TryClaim(this, created))
             return false;
         Created = created;
@@ -141,7 +152,12 @@ internal sealed class OwnZnode(ICoordinationClient client, ZPath path, PresentZn
 
     /// <summary>Its presence is over, and its name is free for another presence of this client.</summary>
     /// <param name="mayBeLeft">Whether its znode may still be there.</param>
-    public void Forget(bool mayBeLeft) => _claims.Forget(this, mayBeLeft);
+    public void Forget(bool mayBeLeft)
+    {
+        _claims.Forget(this, mayBeLeft);
+        if (_isParentUnused)
+            _ = ContainerParent.AbandonAsync(client, path.Parent);
+    }
 
     /// <summary>Whether a znode of the present session may come from a creation that was not answered.</summary>
     private bool MayBeMine(in Stat found) =>

@@ -225,7 +225,7 @@ internal sealed partial class PresentZnode : IAsyncDisposable
         {
             // The parent was never created, or the server has removed it after its last child. Or the znode that was to
             // be replaced is gone.
-            await ContainerParent.EnsureAsync(_client, Path.Parent, _stop.Token).ConfigureAwait(false);
+            await _own.EnsureParentAsync(_stop.Token).ConfigureAwait(false);
         }
         catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
         {

@@ -17,6 +17,9 @@ internal sealed class PresenceWishes
     private CancellationTokenSource? _wake;
     private Exception? _end;
 
+    // Set while the cause of a refusal is sought among the open wishes.
+    private bool _isOneByOne;
+
     public PresenceWishes(IWorkScheduler scheduler, ReadOnlyMemory<byte> first)
     {
         _scheduler = scheduler;
@@ -28,6 +31,16 @@ internal sealed class PresenceWishes
     public bool IsBegun { get; private set; }
 
     public Wish Newest => Volatile.Read(ref _newest);
+
+    /// <summary>The wish to write now.</summary>
+    public Wish Next
+    {
+        get
+        {
+            lock (_sync)
+                return _isOneByOne && _open is [var oldest, ..] ? oldest : _newest;
+        }
+    }
 
     /// <summary>Adds a wish, and wakes the loop that waits for one.</summary>
     /// <exception cref="Exception">There are no more wishes: the reason that <see cref="End"/> was given.</exception>
@@ -44,15 +57,13 @@ internal sealed class PresenceWishes
         return wish;
     }
 
-    /// <summary>Adds a wish that was made from another one.</summary>
-    /// <param name="seen">The wish that it was made from.</param>
-    /// <param name="data">All of the znode's data.</param>
-    /// <param name="subject">See <see cref="Wish.Subject"/>.</param>
-    /// <returns>The wish, which has failed already if there are no more wishes. Null if <paramref name="seen"/> is not
-    /// the newest wish any more.</returns>
-    public Wish? TryReplace(Wish seen, ReadOnlyMemory<byte> data, object subject)
+    /// <summary>Adds a wish that is made from the newest one.</summary>
+    /// <returns>The wish, which has failed already if there are no more wishes. Null if another wish came first.
+    /// </returns>
+    public Wish? TryChange(Change change)
     {
-        var wish = new Wish(data.ToArray(), new Completion<bool>(_scheduler), subject);
+        Wish seen = Newest;
+        Wish wish = Make(change, seen, new Completion<bool>(_scheduler));
         Exception? end;
         lock (_sync)
         {
@@ -96,6 +107,7 @@ internal sealed class PresenceWishes
             _kept = wish;
             IsBegun = true;
             done = TakeUpTo(wish);
+            _isOneByOne &= _open.Count > 0;
         }
 
         foreach (Wish one in done)
@@ -107,18 +119,24 @@ internal sealed class PresenceWishes
     /// again: one that is still open, or else the last one that was accepted. False if it is the accepted data that is
     /// refused: it has to be tried again.
     /// </summary>
+    /// <remarks>
+    /// A wish that was made from an open one has the data of both, and either may be the cause. Then no caller gets
+    /// the refusal yet, and the open wishes are written one by one.
+    /// </remarks>
     public bool TryRefuse(Wish wish, Exception why)
     {
+        int place;
         lock (_sync)
         {
             if (wish == _kept)
                 return false;
-            int place = _open.IndexOf(wish);
-            if (wish == _newest)
-                Volatile.Write(ref _newest, place > 0 ? _open[place - 1] : _kept);
-            _open.Remove(wish);
+            place = _open.IndexOf(wish);
+            _isOneByOne = place > 0 && wish.MadeBy is not null;
+            if (_isOneByOne)
+                return true;
         }
 
+        RemoveAt(place);
         wish.Done.TrySetException(why);
         return true;
     }
@@ -138,6 +156,49 @@ internal sealed class PresenceWishes
             wish.Done.TrySetException(why);
     }
 
+    private static Wish Make(Change change, Wish from, Completion<bool> done)
+    {
+        (byte[] data, object subject) = change(from);
+        return new Wish(data, done, subject, change);
+    }
+
+    /// <summary>
+    /// Removes an open wish, and makes the later ones again without it. Only the loop removes wishes, so their places
+    /// stay while the lock is free.
+    /// </summary>
+    private void RemoveAt(int place)
+    {
+        List<Wish> left;
+        lock (_sync)
+            left = _open[..place];
+        while (true)
+        {
+            Wish last = left.LastOrDefault(_kept);
+            Wish later;
+            lock (_sync)
+            {
+                if (++place == _open.Count)
+                {
+                    _open.Clear();
+                    _open.AddRange(left);
+                    Volatile.Write(ref _newest, last);
+                    return;
+                }
+
+                later = _open[place];
+            }
+
+            try
+            {
+                left.Add(later.MadeBy is { } change ? Make(change, last, later.Done) : later);
+            }
+            catch (Exception failed)
+            {
+                later.Done.TrySetException(failed); // The application's function must not end the loop.
+            }
+        }
+    }
+
     private void Append(Wish wish)
     {
         Volatile.Write(ref _newest, wish);
@@ -153,12 +214,16 @@ internal sealed class PresenceWishes
         return taken;
     }
 
+    /// <summary>Makes a wish from the one before it. It is called without a lock, as it may take long.</summary>
+    public delegate (byte[] Data, object Subject) Change(Wish before);
+
     /// <summary>One wish.</summary>
     /// <param name="Data">All of the znode's data.</param>
     /// <param name="Done">Completed once the ensemble has this data, or that of a later wish.</param>
     /// <param name="Subject">What the data describes, for the code that asked for it; null if it has not said so.
     /// </param>
-    public sealed record Wish(byte[] Data, Completion<bool> Done, object? Subject = null)
+    /// <param name="MadeBy">Null if the data does not depend on the wish before.</param>
+    public sealed record Wish(byte[] Data, Completion<bool> Done, object? Subject = null, Change? MadeBy = null)
     {
         /// <summary>The connections that broke while this data was written.</summary>
         public BrokenConnections Broken { get; } = new();

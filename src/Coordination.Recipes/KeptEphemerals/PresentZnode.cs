@@ -100,9 +100,8 @@ internal sealed partial class PresentZnode : IAsyncDisposable
         await wish.Done.Task.ConfigureAwait(false);
     }
 
-    /// <inheritdoc cref="PresenceWishes.TryReplace" />
-    public PresenceWishes.Wish? TryChange(PresenceWishes.Wish seen, ReadOnlyMemory<byte> data, object subject) =>
-        _wishes.TryReplace(seen, data, subject);
+    /// <inheritdoc cref="PresenceWishes.TryChange" />
+    public PresenceWishes.Wish? TryChange(PresenceWishes.Change change) => _wishes.TryChange(change);
 
     /// <summary>
     /// Makes a transaction happen only while this one has the znode. It costs no read, unlike the guard of the
@@ -196,7 +195,7 @@ internal sealed partial class PresentZnode : IAsyncDisposable
     private async ValueTask<bool> StepAsync()
     {
         _stop.Token.ThrowIfCancellationRequested();
-        PresenceWishes.Wish wanted = _wishes.Newest;
+        PresenceWishes.Wish wanted = _wishes.Next;
         try
         {
             using var watches = new WatchSet(_client);

@@ -45,8 +45,8 @@ public sealed class ServiceRegistration : IAsyncDisposable
 
     /// <summary>Changes the instance. The call ends when the ensemble has the change.</summary>
     /// <param name="change">
-    /// Makes the new state from the present one. The name and the id must stay. If another change comes first, the
-    /// function is called again.
+    /// Makes the new state from the present one. The name and the id must stay. If another change comes first, or an
+    /// earlier one is refused, the function is called again.
     /// </param>
     /// <param name="cancellationToken">Ends the waiting. A change that was begun is made all the same, sooner or later.
     /// </param>
@@ -65,16 +65,19 @@ public sealed class ServiceRegistration : IAsyncDisposable
             return ValueTask.FromCanceled(cancellationToken);
         while (true)
         {
-            // Called without a lock: the function belongs to the application and may take long.
-            PresenceWishes.Wish seen = _znode.Wanted;
+            if (_znode.TryChange(Apply) is { } wish)
+                return WaitAsync(wish, cancellationToken);
+        }
+
+        (byte[], object) Apply(PresenceWishes.Wish seen)
+        {
             ServiceInstance present = InstanceOf(seen);
             ServiceInstance next = change(present);
             ArgumentNullException.ThrowIfNull(next, nameof(change));
             next.Validate();
             if (next.Name != present.Name || next.Id != present.Id)
                 throw new ArgumentException("The name and id of a registered instance cannot change.", nameof(change));
-            if (_znode.TryChange(seen, InstanceCodec.Write(next, _layout), next) is { } wish)
-                return WaitAsync(wish, cancellationToken);
+            return (InstanceCodec.Write(next, _layout), next);
         }
     }
 

@@ -139,6 +139,49 @@ public sealed class ServiceDirectoryTests
     }
 
     [Theory, InlineData(true), InlineData(false)]
+    public void Updates_behind_a_refused_one_are_made_without_it_once_and_in_order(bool isDrainAwaited)
+    {
+        ServiceDirectory services = _world.ConnectOver(new ObstructedTransport(_world.Ensemble.Transport)).Services();
+        ServiceRegistration one = Register(services, "10.0.0.1");
+        using var cancel = new CancellationTokenSource();
+
+        ValueTask before = one.UpdateAsync(instance => instance with { Weight = 3 });
+        ValueTask tooMuch = one.UpdateAsync(instance => instance with { Payload = new string('x', 1 << 20) });
+        Task draining = one.DrainAsync(cancel.Token).AsTask();
+        ValueTask doubled = one.UpdateAsync(instance => instance with { Weight = instance.Weight * 2 });
+        ValueTask alsoTooMuch = one.UpdateAsync(instance => instance with { Payload = new string('y', 1 << 20) });
+        ValueTask raised = one.UpdateAsync(instance => instance with { Weight = instance.Weight + 1 });
+        if (!isDrainAwaited)
+            cancel.Cancel();
+
+        Assert.IsType<RequestRejectedException>(_world.Fails(tooMuch));
+        Assert.IsType<RequestRejectedException>(_world.Fails(alsoTooMuch));
+        _world.Finish(before);
+        _world.Finish(doubled);
+        _world.Finish(raised);
+        Assert.Equal(isDrainAwaited, draining.IsCompletedSuccessfully);
+        Assert.All(
+            [one.Instance, Assert.Single(_world.Finish(services.GetAsync("orders")).Instances)],
+            static seen => Assert.Equal((true, 7, null), (seen.IsDraining, seen.Weight, seen.Payload)));
+    }
+
+    [Fact]
+    public void A_change_that_throws_when_it_is_made_again_fails_only_its_own_call()
+    {
+        ServiceRegistration one = Register(_world.Connect().Services(), "10.0.0.1");
+
+        ValueTask tooMuch = one.UpdateAsync(instance => instance with { Payload = new string('x', 1 << 20) });
+        ValueTask throwing = one.UpdateAsync(
+            instance => instance.Payload is null ? throw new FormatException() : instance);
+        ValueTask warning = one.ReportHealthAsync(ServiceHealth.Warning);
+
+        Assert.IsType<RequestRejectedException>(_world.Fails(tooMuch));
+        Assert.IsType<FormatException>(_world.Fails(throwing));
+        _world.Finish(warning);
+        Assert.Equal(ServiceHealth.Warning, one.Instance.Health);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
     public void An_update_that_nobody_waits_for_leaves_nothing_behind_that_the_ensemble_has_not(bool isCancelledBefore)
     {
         ServiceDirectory services = _world.Connect().Services();

@@ -68,6 +68,26 @@ public sealed class PoolRightsTests : PoolFixture
     }
 
     [Fact]
+    public void An_allocator_that_may_write_no_tenant_warns_and_leaves_the_claims_to_one_that_may()
+    {
+        Offer("h", 4);
+        World.Finish(_owner.SetTenantAsync(new PoolTenant { Name = "barred", Quota = BuiltPool.Cpu(4) }));
+        World.Finish(Pool.RemoveTenantAsync("a"));
+        var log = new RecordingLogger();
+        ValueTask<Slice> waiting = World.Connect()
+            .ResourcePool(Path, new PoolOptions { UsesAllocator = true, LoggerFactory = log })
+            .ClaimAsync(BuiltPool.Request("barred", 1));
+        PassSeconds(10);
+        Assert.False(waiting.IsCompleted);
+        Assert.Contains(log.Lines, static line => line.Id == 7800);
+
+        _ = _owner.ClaimAsync(BuiltPool.Request("barred", 5)).AsTask(); // It waits, so the owner stands for allocator.
+        PassSeconds(60);
+
+        Assert.True(InMemoryClient.Take(waiting).IsHeld);
+    }
+
+    [Fact]
     public void One_failed_transaction_refuses_all_waiting_claims_of_a_tenant()
     {
         Offer("h", 5);

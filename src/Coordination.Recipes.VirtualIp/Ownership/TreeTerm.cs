@@ -70,8 +70,8 @@ internal sealed class TreeTerm(ICoordinationClient client, LeaderElection electi
     {
         try
         {
-            // A busy server may refuse the watch.
-            await RepeatedCall.UntilAnsweredAsync(client, FollowRivalsAsync, PassingRefusal.IsOfLook, ends)
+            // A busy server may refuse the watch, and broken connections may end it.
+            await RepeatedCall.UntilAnsweredAsync(client, FollowRivalsAsync, PassingRefusal.Is, ends)
                 .ConfigureAwait(false);
         }
         catch (Exception over) when (

@@ -60,10 +60,7 @@ public sealed class BarrierEntry : ILease, IGuardingLease
             _line.Client, _line.Parent, _id, "the others to leave", _logger, TellInsideAsync).Begin();
         bool isOver = PlantedBugs.IsOn(PlantedRecipeBugs.LeavesAlone);
         while (!isOver)
-        {
-            isOver = await RepeatedCall.UntilAnsweredAsync(
-                _line.Client, IsOverAsync, PassingRefusal.IsOfLook, cancellationToken).ConfigureAwait(false);
-        }
+            isOver = await RepeatedCall.LookAsync(_line.Client, IsOverAsync, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Leaves without waiting for the others. Idempotent.</summary>

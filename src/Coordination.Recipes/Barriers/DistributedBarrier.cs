@@ -57,10 +57,7 @@ public sealed class DistributedBarrier
         Zxid? closed = null; // The creation of the znode by which the barrier was closed at the last look.
         bool isPassed = false;
         while (!isPassed)
-        {
-            isPassed = await RepeatedCall.UntilAnsweredAsync(
-                _client, LookAsync, PassingRefusal.IsOfLook, cancellationToken).ConfigureAwait(false);
-        }
+            isPassed = await RepeatedCall.LookAsync(_client, LookAsync, cancellationToken).ConfigureAwait(false);
 
         async ValueTask<bool> LookAsync(CancellationToken token)
         {

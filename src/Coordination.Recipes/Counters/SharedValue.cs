@@ -106,9 +106,8 @@ public sealed class SharedValue
             if (change.Type == WatchEventType.NodeChildrenChanged)
                 continue;
             // A server that is too busy for a moment does not end the stream.
-            VersionedValue now = await RepeatedCall.UntilAnsweredAsync(
-                _client, token => GetAsync(cancellationToken: token), PassingRefusal.IsOfLook, cancellationToken)
-                .ConfigureAwait(false);
+            VersionedValue now = await RepeatedCall.LookAsync(
+                _client, token => GetAsync(cancellationToken: token), cancellationToken).ConfigureAwait(false);
             bool isNews = now.IsAbsent ? last is not { IsAbsent: true } : now.Zxid > newest;
             if (!isNews)
                 continue;

@@ -120,8 +120,8 @@ public sealed class LeaderElection
         await foreach (WatchEvent _ in Client.WatchAsync(Path, WakingWatch.Options, cancellationToken)
             .ConfigureAwait(false))
         {
-            Leader? leader = await RepeatedCall.UntilAnsweredAsync(
-                Client, GetLeaderAsync, PassingRefusal.IsOfLook, cancellationToken).ConfigureAwait(false);
+            Leader? leader = await RepeatedCall.LookAsync(Client, GetLeaderAsync, cancellationToken)
+                .ConfigureAwait(false);
             if (!isFirst && leader == seen)
                 continue;
             isFirst = false;

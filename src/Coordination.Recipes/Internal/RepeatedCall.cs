@@ -55,6 +55,15 @@ internal static class RepeatedCall
         Func<RequestRejectedException, bool> passes, CancellationToken cancellationToken) =>
         RepeatAsync(client, call, passes, Kind.Read, cancellationToken);
 
+    /// <summary>As <see cref="UntilAnsweredAsync"/>, for one look of a wait or a stream.</summary>
+    public static ValueTask<T> LookAsync<T>(
+        ICoordinationClient client, Func<CancellationToken, ValueTask<T>> look, CancellationToken cancellationToken)
+    {
+        int givenUp = 0;
+        return UntilAnsweredAsync(
+            client, look, refused => PassingRefusal.IsOfWait(refused, ref givenUp), cancellationToken);
+    }
+
     /// <summary>Repeats a write until there is an answer. Throws a refusal only if nothing was written.</summary>
     /// <exception cref="OutcomeUnknownException">The server has answered that it failed. Or an answer was lost, and a
     /// later attempt was refused.</exception>

@@ -172,7 +172,7 @@ public sealed class MultiLock
                 return await _client.ExistsAsync(path, options: null, cancellationToken).ConfigureAwait(false)
                     is not null;
             }
-            catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
+            catch (RequestRejectedException busy) when (PassingRefusal.Is(busy))
             {
                 // A server that is busy for a moment costs nobody the locks that are granted.
                 await PassingRefusal.PassAsync(_client, cancellationToken).ConfigureAwait(false);

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using Coordination.Internal;
 using Coordination.Recipes.Internal;
-using Coordination.Recipes.WaitingLine;
 using Coordination.Requests;
 
 namespace Coordination.Recipes.Snapshots;
@@ -52,9 +51,8 @@ internal static class ChildrenFollower
         {
             while (await batches.ReadAsync(known.Note).ConfigureAwait(false))
             {
-                Dictionary<string, ZNode?> read = await RepeatedCall.UntilAnsweredAsync(
-                    client, token => ReadChangedAsync(client, parent, known, token), PassingRefusal.IsOfLook,
-                    cancellationToken).ConfigureAwait(false);
+                Dictionary<string, ZNode?> read = await ReadChangedAsync(client, parent, known, cancellationToken)
+                    .ConfigureAwait(false);
                 IReadOnlyList<KeyValuePair<ZPath, ZNode?>> changes = known.Take(read);
                 if (isFirst || changes.Count > 0)
                     yield return changes;
@@ -68,7 +66,9 @@ internal static class ChildrenFollower
         ICoordinationClient client, ZPath parent, KnownChildren known, CancellationToken cancellationToken)
     {
         IReadOnlyCollection<string> names = known.MustReadAll
-            ? await ListAsync(client, parent, cancellationToken).ConfigureAwait(false) : known.ToRead;
+            ? await RepeatedCall.LookAsync(client, token => ListAsync(client, parent, token), cancellationToken)
+                .ConfigureAwait(false)
+            : known.ToRead;
         return await ReadAsync(client, parent, names, cancellationToken).ConfigureAwait(false);
     }
 
@@ -97,9 +97,8 @@ internal static class ChildrenFollower
             IRequest[] reads = [.. batch.Select(name => (IRequest)new GetDataRequest(parent / name))];
 
             // Each batch is repeated by itself: a busy server almost always refuses at least one of many.
-            IReadOnlyList<OperationResult> results = await RepeatedCall.UntilAnsweredAsync(
-                client, token => parts.ReadAsync(reads, token), PassingRefusal.IsOfLook, cancellationToken)
-                .ConfigureAwait(false);
+            IReadOnlyList<OperationResult> results = await RepeatedCall.LookAsync(
+                client, token => parts.ReadAsync(reads, token), cancellationToken).ConfigureAwait(false);
             for (int i = 0; i < batch.Length; i++)
             {
                 // A child that this process has no right to read is left out, like one that is not there.

@@ -9,6 +9,9 @@ namespace Coordination.Recipes.WaitingLine;
 /// </summary>
 internal static class PassingRefusal
 {
+    // The client gives a read up after three broken connections, so a wait ends after twelve.
+    private const int MostGivenUpReads = 4;
+
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
 
     // For refusals that only a person can end.
@@ -19,11 +22,20 @@ internal static class PassingRefusal
             or ErrorCode.ConnectionLoss;
 
     /// <summary>
-    /// Whether a wait goes on after this refusal, with another look after a pause. Lost connections are excluded: a
+    /// Whether a call goes on after this refusal, with another look after a pause. Lost connections are excluded: a
     /// request that broke several in a row may break the next one too.
     /// </summary>
     public static bool IsOfLook(RequestRejectedException error) =>
         Is(error) && error.Code != ErrorCode.ConnectionLoss;
+
+    /// <summary>
+    /// Whether a wait or a stream goes on after this refusal. A rolling restart breaks a few connections under any
+    /// read. An answer that is too long breaks every one, and the caller has to learn that.
+    /// </summary>
+    /// <param name="error">The refusal.</param>
+    /// <param name="givenUp">Counts the reads that were given up since the last look that succeeded.</param>
+    public static bool IsOfWait(RequestRejectedException error, ref int givenUp) =>
+        error.Code == ErrorCode.ConnectionLoss ? ++givenUp < MostGivenUpReads : Is(error);
 
     /// <summary>As <see cref="IsOfLook"/>, for data of a known length. Short data breaks no connection.</summary>
     public static bool IsOfRead(RequestRejectedException error, int bytes) =>

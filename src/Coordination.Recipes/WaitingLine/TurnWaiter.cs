@@ -23,14 +23,16 @@ internal sealed class TurnWaiter(ContenderLine line, ITurnRule rule, Func<WaitRe
         Func<ContenderPrefix> nextPrefix, string id, bool waits, CancellationToken cancellationToken)
     {
         await ContenderNames.ReadyAsync(line.Client, cancellationToken).ConfigureAwait(false);
+        int givenUp = 0;
         while (true)
         {
             Contender mine;
             try
             {
                 mine = await line.EnterAsync(nextPrefix(), id, cancellationToken).ConfigureAwait(false);
+                givenUp = 0;
             }
-            catch (RequestRejectedException busy) when (waits && PassingRefusal.IsOfLook(busy))
+            catch (RequestRejectedException busy) when (waits && PassingRefusal.IsOfWait(busy, ref givenUp))
             {
                 await PassingRefusal.PassAsync(line.Client, cancellationToken).ConfigureAwait(false);
                 continue;
@@ -71,6 +73,7 @@ internal sealed class TurnWaiter(ContenderLine line, ITurnRule rule, Func<WaitRe
     {
         CancellationTokenSource? either = null;
         IDisposable? waiting = null;
+        int givenUp = 0;
         try
         {
             while (true)
@@ -82,8 +85,9 @@ internal sealed class TurnWaiter(ContenderLine line, ITurnRule rule, Func<WaitRe
                 {
                     Turn? seen = await rule.LookAsync(mine, watches, token).ConfigureAwait(false);
                     turn = await WatchAsync(seen, watches, token).ConfigureAwait(false);
+                    givenUp = 0;
                 }
-                catch (RequestRejectedException busy) when (waits && PassingRefusal.IsOfLook(busy))
+                catch (RequestRejectedException busy) when (waits && PassingRefusal.IsOfWait(busy, ref givenUp))
                 {
                     // A server that is busy for a moment costs no contender its place.
                     waiting ??= report?.Invoke().Begin();

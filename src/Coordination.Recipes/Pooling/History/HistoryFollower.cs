@@ -4,7 +4,6 @@ using Coordination.Recipes.Caching;
 using Coordination.Recipes.Internal;
 using Coordination.Recipes.Pooling.Records;
 using Coordination.Recipes.Snapshots;
-using Coordination.Recipes.WaitingLine;
 using Coordination.Requests;
 
 namespace Coordination.Recipes.Pooling.History;
@@ -66,9 +65,8 @@ internal sealed class HistoryFollower(
         long askedAt = history.ChangeCount;
         ZPath[] unread = [.. history.Unread.Take(ReadsAtOnce)];
         IRequest[] reads = [.. unread.Select(static path => (IRequest)new GetDataRequest(path))];
-        IReadOnlyList<OperationResult> results = await RepeatedCall.UntilAnsweredAsync(
-            client, token => new PartedReads(client).ReadAsync(reads, token), PassingRefusal.IsOfLook,
-            cancellationToken).ConfigureAwait(false);
+        IReadOnlyList<OperationResult> results = await RepeatedCall.LookAsync(
+            client, token => new PartedReads(client).ReadAsync(reads, token), cancellationToken).ConfigureAwait(false);
 
         // The answer may show later changes, whose events have usually come before it.
         events.TakeThose(history.Add);

@@ -127,8 +127,12 @@ internal sealed partial class MapKeeper
             HashSet<int> hidden = await new PlacementReader(_client, _paths)
                 .FindHiddenAsync(absences.Select(static verdict => verdict.Device), stop).ConfigureAwait(false);
             foreach (Verdict verdict in absences.Where(verdict => hidden.Contains(verdict.Device)))
-                Refuse(verdict, "This process has no right to read the znodes of the device.");
-            due.RemoveAll(_refused.Contains);
+            {
+                Warn(verdict, "This process has no right to read the znodes of the device.");
+                due.Remove(verdict);
+                _clock.Restart(verdict); // No event will tell if the device dies.
+            }
+
             return true;
         }
         catch (CoordinationException failure)
@@ -249,6 +253,11 @@ internal sealed partial class MapKeeper
     private void Refuse(Verdict verdict, string problem)
     {
         _refused.Add(verdict);
+        Warn(verdict, problem);
+    }
+
+    private void Warn(Verdict verdict, string problem)
+    {
         if (_told.GetValueOrDefault(verdict.Device) == verdict)
             return;
         _told[verdict.Device] = verdict;

@@ -42,6 +42,9 @@ internal sealed class VerdictClock(PlacementOptions options, TimeProvider clock)
         return due;
     }
 
+    /// <summary>Lets the delay of a verdict begin anew.</summary>
+    public void Restart(Verdict verdict) => _since.Remove(verdict);
+
     private long Beginning(long since) => PlantedBugs.IsOn(PlantedPlacementBugs.GraceFromStart) ? _start : since;
 
     private TimeSpan DelayOf(Verdict verdict, int rank, IReadOnlySet<int> own)

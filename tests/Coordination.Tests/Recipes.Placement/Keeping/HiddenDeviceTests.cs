@@ -34,6 +34,10 @@ public sealed class HiddenDeviceTests
             Assert.Equal([Gone], member.Current.Map.Statuses.Keys);
             string warning = Assert.Single(log.Lines, static line => line.Id == 9202).Text;
             Assert.Matches($"^Device {Hidden}: .* right to read", warning);
+
+            await process.Client.DeleteAsync(paths.UpOf(Hidden));
+            await process.TimeProvider.DelayAsync(TimeSpan.FromMinutes(11));
+            Assert.Equal(hidesRecord, member.Current.Map.StatusOf(Hidden).IsIn);
         }).Ended;
     });
 }

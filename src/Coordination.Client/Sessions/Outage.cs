@@ -42,8 +42,9 @@ internal sealed partial class Outage(LongWaits waits, IReadOnlyList<ITransport> 
         transports.Any(static transport => transport is IExplainedTransport { IsStarting: true });
 
     /// <summary>Whether such a replica has failed, so that it will never catch up.</summary>
+    /// <remarks>A healthy replica is asked too, because it notes only then that it has caught up.</remarks>
     public bool AwaitsFailedReplica =>
-        transports.Any(static transport => transport is IExplainedTransport { HasFailed: true, IsStarting: true });
+        transports.OfType<IExplainedTransport>().Any(static transport => transport.IsStarting && transport.HasFailed);
 
     /// <summary>A connection has ended, or could not be made.</summary>
     public void Closed(CloseReason why) => _last = why;

@@ -51,6 +51,20 @@ public sealed class ReplicaReadinessTests : IDisposable
         await host.StopAsync(Stop);
     }
 
+    [Fact]
+    public async Task A_host_without_a_readiness_probe_outlives_a_replica_that_was_ready()
+    {
+        await using InMemoryEnsemble elsewhere = InMemoryEnsemble.Start();
+        await using RaftReplica own = RaftReplica.Start(new RaftReplicaOptions { Directory = _directory });
+        using IHost host = await StartHostAsync(elsewhere, own);
+        await CheckAsync(host, "coordination-live");
+
+        own.Ensemble.Fail(new IOException("The reason."));
+
+        Assert.Equal(HealthStatus.Healthy, (await CheckAsync(host, "coordination-live")).Status);
+        await host.StopAsync(Stop);
+    }
+
     private static async Task<IHost> StartHostAsync(InMemoryEnsemble elsewhere, RaftReplica own)
     {
         HostApplicationBuilder builder = Hosts.Builder();
@@ -65,7 +79,8 @@ public sealed class ReplicaReadinessTests : IDisposable
         (await CheckAsync(host, "coordination-ready")).Status == HealthStatus.Healthy;
 
     private static async Task<HealthReportEntry> CheckAsync(IHost host, string name) =>
-        (await host.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(Stop)).Entries[name];
+        (await host.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(one => one.Name == name, Stop))
+        .Entries[name];
 
     private RaftReplica Start(byte id) => RaftReplica.Start(
         new RaftReplicaOptions { Replica = id, Peers = _members, Directory = Path.Combine(_directory, $"{id}") });

@@ -16,6 +16,7 @@ internal sealed class DialTerms(SessionSettings settings)
     private int _unanswered; // Attempts in a row that no server answered.
     private int _searches; // For a quorum, since a server began to serve the client.
     private bool _isWaiting;
+    private bool _endsPreparation; // Whether the next answer is the one that has brought the session into force.
     private bool _hasMetReadOnly; // Whether a server without a quorum has answered an attempt from zero in this round.
     private long? _refusedSince;
 
@@ -34,7 +35,7 @@ internal sealed class DialTerms(SessionSettings settings)
     /// lost now, a new one is asked for. An application compares the ids to learn whether its znodes are still there:
     /// an emptied session under the old id would mislead it.
     /// </summary>
-    public bool IsUntried { get; set; }
+    public bool IsUntried { get; private set; }
 
     /// <param name="now">The time of the attempt.</param>
     /// <param name="isInForce">
@@ -78,11 +79,15 @@ internal sealed class DialTerms(SessionSettings settings)
         return Backoff.Delay(_failures++, settings.MinReconnectDelay, most, Jitter.Draw(random));
     }
 
+    /// <summary>A session comes into force.</summary>
+    public void Begun(bool isInherited, bool isPrepared) => (IsUntried, _endsPreparation) = (isInherited, isPrepared);
+
     /// <summary>A server answers requests. The count of failures begins again.</summary>
     public void Heard()
     {
         _failures = 0;
-        IsUntried = false;
+        IsUntried &= _endsPreparation;
+        _endsPreparation = false;
     }
 
     /// <summary>A server closed the connection before it served the client.</summary>

@@ -301,7 +301,7 @@ internal sealed partial class SessionDriver
         bool mayHold = _machine.IsLapsed ? !KeptEphemerals.IsEmpty : grant.Ticket.Id == _options.Resume?.Id;
         new SessionPreparation(
             _pipe, _machine, _core.Clock, KeptEphemerals, hasBegunAnew => _hasBegunAnew = hasBegunAnew)
-            .Begin(_machine.IsLapsed, needsCommit: mayHold && !grant.RemembersAnswers);
+            .Begin(_machine.IsLapsed, needsCommit: mayHold && grant is { RemembersAnswers: false, IsReadOnly: false });
     }
 
     private void Begin()

@@ -349,7 +349,7 @@ internal sealed class SessionMachine
     {
         _terms.Served();
         if (how == SessionOutputKind.Begin)
-            _terms.IsUntried = _resume is not null && !IsLapsed;
+            _terms.Begun(isInherited: _resume is not null && !IsLapsed, isPrepared: Phase == SessionPhase.Preparing);
         ForgetTicket();
         Session = Granted;
         Phase = SessionPhase.Up;

@@ -1,4 +1,5 @@
 using System.Text;
+using Coordination.Apache;
 using Coordination.Calls;
 using Coordination.Requests;
 using Coordination.Transports;
@@ -8,7 +9,8 @@ namespace Coordination.Sessions;
 /// <summary>
 /// Prepares a session that this client has declared lost, before it is shown as a new one. It deletes all ephemeral
 /// znodes of the session, so that no lost lease seems to be held again. Only the <see cref="KeptEphemerals"/> stay. It
-/// asks the ensemble which znodes there are, as only the ensemble knows the outcome of unanswered requests.
+/// asks the ensemble which znodes there are, as only the ensemble knows the outcome of unanswered requests. A
+/// session that comes from another client keeps its znodes, and is only proven.
 /// </summary>
 /// <remarks>
 /// No write of an older connection takes effect later. A server refuses it once the session is served elsewhere; a
@@ -47,10 +49,18 @@ internal sealed class SessionPreparation(
     public void Begin(bool isLapsed, bool needsCommit)
     {
         if (needsCommit)
-            Ask(new MultiRequest([new CheckVersionRequest(ZPath.Root, -1)]), _ => Sync(isLapsed));
+            Commit(isLapsed);
         else
             Sync(isLapsed);
     }
+
+    private void Commit(bool isLapsed) => Ask(new MultiRequest([new CheckVersionRequest(ZPath.Root, -1)]), answer =>
+    {
+        if (CommittedWrites.IsCommitted(OpCode.Multi, answer.Code))
+            Sync(isLapsed);
+        else
+            machine.Prepared(clock.GetTimestamp(), isBusy: true);
+    });
 
     private void Sync(bool isLapsed) => Ask(new SyncRequest(ZPath.Root), answer =>
     {

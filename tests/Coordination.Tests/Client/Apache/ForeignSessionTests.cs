@@ -185,12 +185,7 @@ public sealed class ForeignSessionTests
     [Theory, InlineData(ErrorCode.Ok, true), InlineData(null, false)]
     public void A_session_of_another_client_is_proven_by_commits(ErrorCode? check, bool stays)
     {
-        _scripted = new ScriptedClient(static options =>
-        {
-            options.SessionTimeout = TimeSpan.FromSeconds(10);
-            options.Resume = new SessionTicket(new SessionId(1), default);
-        });
-        _scripted.Server.Accept(timeoutMs: 10_000, remembersAnswers: false);
+        Inherit();
         Pass(seconds: 0, check: null);
         Assert.False(Client.Session.IsValid); // A deposed leader answers a handshake and a sync too.
         Pass(seconds: 0);
@@ -232,6 +227,38 @@ public sealed class ForeignSessionTests
         }
 
         Assert.False(session.IsValid);
+    }
+
+    [Theory, InlineData(ErrorCode.SessionMoved), InlineData(ErrorCode.SystemError)]
+    public void A_check_that_was_not_committed_brings_no_inherited_session_into_force(ErrorCode check)
+    {
+        Inherit();
+
+        Pass(seconds: 0, check);
+
+        Assert.False(Client.Session.IsValid);
+    }
+
+    [Fact]
+    public void An_inherited_session_that_is_lost_right_after_its_check_is_not_asked_for_again()
+    {
+        Inherit();
+        Pass(seconds: 0);
+        Assert.True(Client.Session.IsValid);
+
+        _scripted.Clock.PassMs(20_000);
+
+        Assert.Equal(SessionId.None, _scripted.Server.Asked?.Session);
+    }
+
+    private void Inherit()
+    {
+        _scripted = new ScriptedClient(static options =>
+        {
+            options.SessionTimeout = TimeSpan.FromSeconds(10);
+            options.Resume = new SessionTicket(new SessionId(1), default);
+        });
+        _scripted.Server.Accept(timeoutMs: 10_000, remembersAnswers: false);
     }
 
     private void Reconnect()

@@ -295,7 +295,8 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     private bool MayLeaveLoopback(PeerSecurity security) => !security.IsNone || options.AllowUnauthenticatedPeers;
 
     private bool IsStale(IPEndPoint resolved, string own, PeerSecurity security) =>
-        PeerAddress.HasName(own) && MayLeaveLoopback(security) && !MachineAddresses.Has(resolved.Address);
+        PeerAddress.HasName(own) && MayLeaveLoopback(security)
+        && !resolved.Address.Equals(PeerAddress.All) && !MachineAddresses.Has(resolved.Address);
 
     /// <summary>
     /// The address on which this replica listens. Without authentication it must be a loopback address, unless the

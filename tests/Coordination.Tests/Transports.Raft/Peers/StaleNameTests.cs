@@ -36,6 +36,14 @@ public sealed class StaleNameTests : IDisposable
     }
 
     [Fact]
+    public async Task The_own_name_of_a_Debian_machine_is_not_stale()
+    {
+        await using TcpPeers peers = Start(Name, new RaftReplicaOptions { PeerSecret = "secret" }, means: "127.0.1.1");
+
+        Assert.Empty(_log.Lines);
+    }
+
+    [Fact]
     public void Without_authentication_it_is_refused_and_listens_nowhere()
     {
         Assert.Throws<OptionsValidationException>(() => Start(Name, new RaftReplicaOptions()));
@@ -89,10 +97,10 @@ public sealed class StaleNameTests : IDisposable
         Assert.Empty(_log.Lines);
     }
 
-    private TcpPeers Start(string host, RaftReplicaOptions options)
+    private TcpPeers Start(string host, RaftReplicaOptions options, string means = OldAddress)
     {
         options.Peers = [new RaftPeer(1, $"{host}:{_port}")];
-        var peers = new TcpPeers(options, _log) { FindOwnHost = static _ => [IPAddress.Parse(OldAddress)] };
+        var peers = new TcpPeers(options, _log) { FindOwnHost = _ => [IPAddress.Parse(means)] };
         var identity = new ReplicaIdentity(1, Guid.NewGuid(), default);
         peers.Start(new PeerSwitch(), () => identity);
         return peers;

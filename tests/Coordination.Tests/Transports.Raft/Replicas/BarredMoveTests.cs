@@ -1,5 +1,7 @@
 using Coordination.Testing;
+using Coordination.Testing.Contracts;
 using Coordination.Tests.Client.Scripted;
+using Coordination.Transports;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -10,15 +12,16 @@ public sealed class BarredMoveTests
     private const int StallMs = 5 * TimeoutMs;
 
     private TimeSpan _latency;
+    private bool _allowsReadOnly;
 
-    [Theory, InlineData(3), InlineData(5)]
-    public Task Writers_that_try_the_replicas_in_turn_get_their_sessions_back(int replicas) =>
+    [Theory, InlineData(3, TimeoutMs), InlineData(5, TimeoutMs), InlineData(3, 10_000), InlineData(5, 10_000)]
+    public Task Writers_that_try_the_replicas_in_turn_get_their_sessions_back(int replicas, int timeoutMs) =>
         Simulation.RunAsync(1, async simulation =>
     {
         MemberWorld world = await StartAsync(simulation, replicas);
         byte[] ids = [.. world.Replicas.Keys];
         CoordinationClient[] clients = await Task.WhenAll(
-            ids.Select((_, first) => ConnectAsync(simulation, world, [.. ids[first..], .. ids[..first]])));
+            ids.Select((_, first) => ConnectAsync(simulation, world, [.. ids[first..], .. ids[..first]], timeoutMs)));
         SessionId[] sessions = [.. clients.Select(static client => client.Session.Id)];
 
         Task writes = BeginStallAsync(clients);
@@ -96,12 +99,36 @@ public sealed class BarredMoveTests
         await EndAsync(world, dead, writer);
     });
 
-    private static async Task<CoordinationClient> ConnectAsync(Simulation simulation, MemberWorld world, byte[] ids) =>
+    [Fact]
+    public Task A_replica_that_was_cut_off_with_an_open_write_ends_silent_readers() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        _allowsReadOnly = true;
+        MemberWorld world = await StartAsync(simulation, replicas: 3);
+        byte leader = world.Leader;
+        CoordinationClient writer = await world.ConnectAsync("writer", leader);
+        world.CutOff(leader);
+        _ = writer.CreateAsync("/open").AsTask();
+        await world.PassAsync(20_000);
+
+        var reader = new BareConnection(simulation.TimeProvider);
+        using ITransportConnection connection = world.TransportOf(leader).Open(reader);
+        connection.Connect(new ConnectRequest(SessionId.None, default, 10_000, Zxid.None, AcceptsReadOnly: true));
+
+        await world.PassAsync(9_000);
+        Assert.Null(reader.Closed);
+        await world.PassAsync(2_000);
+        Assert.Equal(CloseReason.Disconnected, reader.Closed);
+        await EndAsync(world, writer);
+    });
+
+    private static async Task<CoordinationClient> ConnectAsync(
+        Simulation simulation, MemberWorld world, byte[] ids, int timeoutMs = TimeoutMs) =>
         await CoordinationClient.ConnectOverAnyAsync(
             [.. ids.Select(id => new SlowLink(world.TransportOf(id), simulation.TimeProvider, bytesPerSecond: 1e7))],
             new CoordinationClientOptions
             {
-                SessionTimeout = TimeSpan.FromMilliseconds(TimeoutMs),
+                SessionTimeout = TimeSpan.FromMilliseconds(timeoutMs),
                 TimeProvider = simulation.TimeProvider,
                 Random = simulation.Random,
             });
@@ -115,7 +142,11 @@ public sealed class BarredMoveTests
 
     private async Task<MemberWorld> StartAsync(Simulation simulation, int replicas, Predicate<byte>? isSpared = null)
     {
-        var world = new MemberWorld(simulation) { SessionTimeout = TimeSpan.FromMilliseconds(TimeoutMs) };
+        var world = new MemberWorld(simulation)
+        {
+            SessionTimeout = TimeSpan.FromMilliseconds(TimeoutMs),
+            AllowsReadOnly = _allowsReadOnly,
+        };
         byte[] ids = [.. Enumerable.Range(1, replicas).Select(static id => (byte)id)];
         foreach (byte id in ids)
         {

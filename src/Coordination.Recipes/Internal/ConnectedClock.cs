@@ -1,8 +1,8 @@
 namespace Coordination.Recipes.Internal;
 
 /// <summary>
-/// A clock for the absence of other processes. Its timestamps stand still while the client cannot write to the
-/// ensemble, because the others may be cut off too. It has no timers or time of day of its own: use the client's.
+/// A clock for the absence of other processes. Its timestamps stand still while the client is not connected to a
+/// quorum, because the others may be cut off too. It has no timers or time of day of its own: use the client's.
 /// </summary>
 /// <remarks>
 /// If a grace began anew after each outage instead, a flapping connection could postpone its end for ever.
@@ -32,6 +32,10 @@ internal sealed class ConnectedClock(ICoordinationClient client) : TimeProvider
         catch (Exception over) when (over is OperationCanceledException or ObjectDisposedException)
         {
             // The owner or the client was disposed.
+        }
+        finally
+        {
+            Note(ConnectionState.Connected); // Without news of the connection, all time counts.
         }
     }
 

@@ -21,8 +21,8 @@ public sealed record RaftPeer(byte Id, string Address)
     /// </summary>
     /// <param name="members">All members.</param>
     /// <exception cref="InvalidOperationException">
-    /// No member has an address of this machine, or several have. Or the host name of one member means this machine,
-    /// which is named as another member. The message names them.
+    /// No member has an address of this machine, or several have. Or this machine has the address of one member and
+    /// the name of another. The message names them.
     /// </exception>
     public static RaftPeer FindLocal(IReadOnlyList<RaftPeer> members)
     {

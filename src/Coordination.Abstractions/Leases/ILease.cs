@@ -39,8 +39,8 @@ public interface ILease : IAsyncDisposable
     long ValidUntil { get; }
 
     /// <summary>
-    /// Whether the lease is certainly held at this moment. It compares clocks and waits for no callback. After
-    /// <see cref="ValidUntil"/> it asks an ensemble in this process, and so waits for the command that runs there.
+    /// Whether the lease is certainly held at this moment. It compares clocks and waits for no callback. If the
+    /// ensemble runs in this process, it is asked after <see cref="ValidUntil"/>. A long command delays that answer.
     /// </summary>
     bool IsHeld { get; }
 

@@ -15,7 +15,7 @@ internal sealed class WatchReader : IThreadPoolWorkItem
     /// <summary>A larger subtree is not compared znode by znode. Its streams only learn that it has changed.</summary>
     private const int MostCompared = 4_096;
 
-    /// <summary>Nor is it compared after this many listings that a new gap has outdated.</summary>
+    /// <summary>A subtree is not compared any more if new gaps have outdated this many listings.</summary>
     private const int MostOutdated = 3;
 
     private readonly ClientCore _core;

@@ -46,7 +46,8 @@ public sealed class ServiceRegistration : IAsyncDisposable
     /// <summary>Changes the instance. The call ends when the ensemble has the change.</summary>
     /// <param name="change">
     /// Makes the new state from the present one. The name and the id must stay. If another change comes first, or an
-    /// earlier one is refused, the function is called again.
+    /// earlier one is refused, the function is called again. That can happen after a cancellation, and the registration
+    /// waits for it. So keep the function short and free of side effects. If it throws, its change is not made.
     /// </param>
     /// <param name="cancellationToken">Ends the waiting. A change that was begun is made all the same, sooner or later.
     /// </param>

@@ -30,7 +30,8 @@ internal sealed class CommitStall(RaftCore core)
         >= (Volatile.Read(ref _missedCommits) <= MostMissedCommits ? ShortTicks : Standing.PatienceTicks);
 
     /// <summary>
-    /// Whether it was long at the last tick. The ignored commands include the moves of sessions. Any thread may ask.
+    /// Whether the stall has lasted <see cref="LongTicks"/>. The commands that a leader then ignores include the moves
+    /// of sessions. Any thread may ask.
     /// </summary>
     public bool BarsMoves => Volatile.Read(ref _ticks) >= LongTicks;
 

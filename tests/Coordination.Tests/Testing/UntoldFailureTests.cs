@@ -1,4 +1,5 @@
 using Coordination.Testing;
+using Coordination.Work;
 
 namespace Coordination.Tests.Testing;
 
@@ -14,7 +15,7 @@ public sealed class UntoldFailureTests
             if (!isOfProcess)
                 throw new MuteException();
             simulation.Spawn("a", _ => throw new MuteException());
-            return Task.Delay(TimeSpan.FromSeconds(1), simulation.TimeProvider);
+            return simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1)).AsTask();
         }));
 
         Assert.Contains(nameof(MuteException), failed.Reason);

@@ -79,7 +79,7 @@ public sealed class DistributedBarrier
     // Closing twice is closing. If another process closes the barrier between two openings, it was open in between.
     private async ValueTask RepeatAsync(Func<CancellationToken, ValueTask> write, CancellationToken cancellationToken)
     {
-        await RepeatedCall.WriteDespiteFailuresAsync(_client, WriteAsync, PassingRefusal.IsOfLook, cancellationToken)
+        await RepeatedCall.WriteDespiteFailuresAsync(_client, WriteAsync, PassingRefusal.IsOfCall, cancellationToken)
             .ConfigureAwait(false);
 
         async ValueTask<bool> WriteAsync(CancellationToken token)

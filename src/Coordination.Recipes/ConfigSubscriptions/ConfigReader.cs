@@ -27,7 +27,7 @@ internal static class ConfigReader
         RepeatedCall.UntilAnsweredAsync(
             client,
             token => isSubtree ? ReadTreesAsync(client, paths, token) : ReadDocumentsAsync(client, paths, token),
-            PassingRefusal.IsOfLook,
+            PassingRefusal.IsOfCall,
             cancellationToken);
 
     private static async ValueTask<Reading> ReadDocumentsAsync(

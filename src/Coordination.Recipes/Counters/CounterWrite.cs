@@ -125,7 +125,7 @@ internal sealed class CounterWrite(
     private ValueTask PassAsync(Exception error, CancellationToken cancellationToken)
     {
         var refused = error as RequestRejectedException;
-        return refused is not null && PassingRefusal.IsOfLook(refused)
+        return refused is not null && PassingRefusal.IsOfCall(refused)
             ? PassingRefusal.PassAsync(client, cancellationToken)
             : throw new OutcomeUnknownException(refused?.Code ?? ErrorCode.ConnectionLoss, path, error);
     }

@@ -24,7 +24,7 @@ internal sealed class HandOver(ICoordinationClient client, ZPath election, Conte
             {
                 // The successor has left meanwhile, or another write has changed the grant. The next look shows which.
             }
-            catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
+            catch (RequestRejectedException busy) when (PassingRefusal.IsOfCall(busy))
             {
                 await PassingRefusal.PassAsync(client, either.Token).ConfigureAwait(false);
             }

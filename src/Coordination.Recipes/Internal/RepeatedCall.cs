@@ -33,7 +33,7 @@ internal static class RepeatedCall
             {
                 return await call(cancellationToken).ConfigureAwait(false);
             }
-            catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
+            catch (RequestRejectedException busy) when (PassingRefusal.IsOfCall(busy))
             {
                 await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
             }

@@ -226,7 +226,7 @@ internal sealed partial class PresentZnode : IAsyncDisposable
             // be replaced is gone.
             await _own.EnsureParentAsync(_stop.Token).ConfigureAwait(false);
         }
-        catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
+        catch (RequestRejectedException busy) when (PassingRefusal.IsOfCall(busy))
         {
             await PassingRefusal.PassAsync(_client, _stop.Token).ConfigureAwait(false);
         }

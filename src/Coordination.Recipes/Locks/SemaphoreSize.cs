@@ -68,7 +68,7 @@ internal sealed partial class SemaphoreSize(ICoordinationClient client, ZPath pa
         Volatile.Write(ref _permits, permits);
 
         ValueTask<bool> WriteAsync() => RepeatedCall.WriteDespiteFailuresAsync(
-            client, token => ReplaceAsync(permits, token), PassingRefusal.IsOfLook, cancellationToken);
+            client, token => ReplaceAsync(permits, token), PassingRefusal.IsOfCall, cancellationToken);
     }
 
     /// <summary>Writes the number over any other. False if the version does not show yet that it has changed.</summary>

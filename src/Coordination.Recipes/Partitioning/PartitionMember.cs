@@ -135,7 +135,7 @@ internal sealed partial class PartitionMember(
     /// </summary>
     private ValueTask PassAsync(Exception failure, CancellationToken stop)
     {
-        if (failure is not RequestRejectedException refused || PassingRefusal.IsOfLook(refused))
+        if (failure is not RequestRejectedException refused || PassingRefusal.IsOfCall(refused))
             return PassingRefusal.PassAsync(client, stop);
         Log.Refused(logger, options.Id, path, LoggedReason.Of(refused));
         return PassingRefusal.PassLongAsync(client, stop);

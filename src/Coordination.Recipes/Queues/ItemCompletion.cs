@@ -78,7 +78,7 @@ internal sealed class ItemCompletion(
                 return false;
             }
             catch (RequestRejectedException busy) when (
-                mayBeDone ? PassingRefusal.Is(busy) : PassingRefusal.IsOfLook(busy))
+                mayBeDone ? PassingRefusal.Is(busy) : PassingRefusal.IsOfCall(busy))
             {
                 await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
             }

@@ -61,7 +61,7 @@ internal sealed class ContenderLine(
                 isFirst = true;
                 await EnsureParentAsync(cancellationToken).ConfigureAwait(false);
             }
-            catch (RequestRejectedException busy) when (isAmbiguous && PassingRefusal.IsOfLook(busy))
+            catch (RequestRejectedException busy) when (isAmbiguous && PassingRefusal.IsOfCall(busy))
             {
                 await PassingRefusal.PassAsync(client, cancellationToken).ConfigureAwait(false);
             }

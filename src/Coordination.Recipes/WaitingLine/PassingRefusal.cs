@@ -22,10 +22,10 @@ internal static class PassingRefusal
             or ErrorCode.ConnectionLoss;
 
     /// <summary>
-    /// Whether a call goes on after this refusal, with another look after a pause. Lost connections are excluded: a
+    /// Whether a single call is made again after this refusal and a pause. Lost connections are excluded: a
     /// request that broke several in a row may break the next one too.
     /// </summary>
-    public static bool IsOfLook(RequestRejectedException error) =>
+    public static bool IsOfCall(RequestRejectedException error) =>
         Is(error) && error.Code != ErrorCode.ConnectionLoss;
 
     /// <summary>
@@ -37,9 +37,9 @@ internal static class PassingRefusal
     public static bool IsOfWait(RequestRejectedException error, ref int givenUp) =>
         error.Code == ErrorCode.ConnectionLoss ? ++givenUp < MostGivenUpReads : Is(error);
 
-    /// <summary>As <see cref="IsOfLook"/>, for data of a known length. Short data breaks no connection.</summary>
+    /// <summary>As <see cref="IsOfCall"/>, for data of a known length. Short data breaks no connection.</summary>
     public static bool IsOfRead(RequestRejectedException error, int bytes) =>
-        bytes <= BrokenConnections.Harmless ? Is(error) : IsOfLook(error);
+        bytes <= BrokenConnections.Harmless ? Is(error) : IsOfCall(error);
 
     /// <summary>Pauses. A cancellation ends the pause and throws nothing: the next request does.</summary>
     public static ValueTask PassAsync(ICoordinationClient client, CancellationToken cancellationToken) =>

@@ -118,7 +118,7 @@ internal sealed class WatchSet(ICoordinationClient client) : IDisposable
         {
             return await fired.ConfigureAwait(false);
         }
-        catch (RequestRejectedException busy) when (PassingRefusal.IsOfLook(busy))
+        catch (RequestRejectedException busy) when (PassingRefusal.IsOfCall(busy))
         {
             return null; // A busy server has not armed the watch again after a reconnect. The next look does.
         }

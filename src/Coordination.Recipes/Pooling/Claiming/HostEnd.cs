@@ -19,7 +19,7 @@ internal static class HostEnd
             await foreach (WatchEvent _ in client.WatchAsync(offer, options: null, stop).ConfigureAwait(false))
             {
                 Stat? found = await RepeatedCall.UntilAnsweredAsync(
-                    client, token => client.ExistsAsync(offer, options: null, token), PassingRefusal.IsOfLook, stop)
+                    client, token => client.ExistsAsync(offer, options: null, token), PassingRefusal.IsOfCall, stop)
                     .ConfigureAwait(false);
                 if (found?.Czxid.Value != since)
                     break;

@@ -319,7 +319,7 @@ internal sealed partial class OwnSlices(ICoordinationClient client, PoolPaths pa
         bool[] wereWritten = [.. paths.Select(path => Find(path) is { IsWritten: true })];
         IRequest[] reads = [.. paths.Select(static path => (IRequest)new GetDataRequest(path))];
         IReadOnlyList<OperationResult> results = await RepeatedCall.UntilAnsweredAsync(
-            client, token => new PartedReads(client).ReadAsync(reads, token), PassingRefusal.IsOfLook,
+            client, token => new PartedReads(client).ReadAsync(reads, token), PassingRefusal.IsOfCall,
             _stop.Token).ConfigureAwait(false);
         for (int i = 0; i < paths.Length; i++)
         {

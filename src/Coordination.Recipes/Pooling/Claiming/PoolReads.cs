@@ -14,7 +14,7 @@ internal static class PoolReads
     {
         IRequest[] reads = [.. paths.Select(static path => (IRequest)new GetDataRequest(path))];
         IReadOnlyList<OperationResult> results = await RepeatedCall.UntilAnsweredAsync(
-            client, token => new PartedReads(client).ReadAsync(reads, token), PassingRefusal.IsOfLook, stop)
+            client, token => new PartedReads(client).ReadAsync(reads, token), PassingRefusal.IsOfCall, stop)
             .ConfigureAwait(false);
         return [.. paths.Zip(results, ToZnode)];
     }

@@ -32,7 +32,7 @@ internal sealed class SliceOwners(ICoordinationClient client, ZPath parent)
         {
             // Usually the events of the others are only on their way.
             ZChildren all = await RepeatedCall.UntilAnsweredAsync(
-                client, token => client.GetChildrenAsync(parent, options: null, token), PassingRefusal.IsOfLook, stop)
+                client, token => client.GetChildrenAsync(parent, options: null, token), PassingRefusal.IsOfCall, stop)
                 .ConfigureAwait(false);
             ZPath[] others = [.. all.Names.Select(name => parent / name).Except(_readable)];
             if (others.Length > 0)

@@ -17,6 +17,11 @@ internal sealed class EventWriter(Stream output, string id)
     /// <summary>The time of CLOCK_MONOTONIC, in seconds.</summary>
     public static double Now => Stopwatch.GetTimestamp() / (double)Stopwatch.Frequency;
 
+    /// <summary>Converts a timestamp of a clock to the scale of <see cref="Now"/>.</summary>
+    /// <remarks><see cref="Now"/> is read first, so a delay in between can only make the result too early.</remarks>
+    public static double TimeOf(long timestamp, TimeProvider clock) =>
+        Now + clock.GetElapsedTime(clock.GetTimestamp(), timestamp).TotalSeconds;
+
     public void Write(RecipeEvent line)
     {
         lock (_sync)
@@ -151,18 +156,12 @@ internal sealed class EventWriter(Stream output, string id)
         return Now;
     }
 
-    // The time is taken first, so that a delay in between can only make the result too early.
-    private RecipeEvent Timed(HeldLease held, string what, TimeProvider clock)
+    private RecipeEvent Timed(HeldLease held, string what, TimeProvider clock) => held.Tell(what) with
     {
-        double now = Now;
-        double left = clock.GetElapsedTime(clock.GetTimestamp(), held.Lease.ValidUntil).TotalSeconds;
-        return held.Tell(what) with
-        {
-            Id = id,
-            T = now,
-            Until = held.Detail >= Detail.Until ? now + left : null,
-        };
-    }
+        Id = id,
+        T = Now,
+        Until = held.Detail >= Detail.Until ? TimeOf(held.Lease.ValidUntil, clock) : null,
+    };
 
     private void Put(RecipeEvent line) => Put(line, SparseEventContext.Default.RecipeEvent);
 

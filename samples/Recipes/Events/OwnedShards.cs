@@ -70,8 +70,7 @@ internal sealed class OwnedShards(EventWriter events, TimeProvider clock, bool t
             Event = what,
             Shards = _told,
             Tokens = [.. _owned.Values.Select(static lease => lease.FencingToken)],
-            Until = _owned.Count == 0 || !tellsRenewals
-                ? null : EventWriter.Now + clock.GetElapsedTime(clock.GetTimestamp(), validUntil).TotalSeconds,
+            Until = _owned.Count == 0 || !tellsRenewals ? null : EventWriter.TimeOf(validUntil, clock),
         });
     }
 }

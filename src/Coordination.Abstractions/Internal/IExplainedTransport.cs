@@ -18,4 +18,9 @@ internal interface IExplainedTransport
 
     /// <summary>Whether it leads to a replica of this process that was never seen to be a full member.</summary>
     bool IsStarting => false;
+
+    /// <summary>Ends <see cref="IsStarting"/> for good if the replica is a full member now.</summary>
+    void NoteReadiness()
+    {
+    }
 }

@@ -42,9 +42,15 @@ internal sealed partial class Outage(LongWaits waits, IReadOnlyList<ITransport> 
         transports.Any(static transport => transport is IExplainedTransport { IsStarting: true });
 
     /// <summary>Whether such a replica has failed, so that it will never catch up.</summary>
-    /// <remarks>A healthy replica is asked too, because it notes only then that it has caught up.</remarks>
     public bool AwaitsFailedReplica =>
-        transports.OfType<IExplainedTransport>().Any(static transport => transport.IsStarting && transport.HasFailed);
+        transports.Any(static transport => transport is IExplainedTransport { IsStarting: true, HasFailed: true });
+
+    /// <summary>Notes which replicas of this process have caught up. They are never awaited again.</summary>
+    public void NoteReadiness()
+    {
+        foreach (IExplainedTransport transport in transports.OfType<IExplainedTransport>())
+            transport.NoteReadiness();
+    }
 
     /// <summary>A connection has ended, or could not be made.</summary>
     public void Closed(CloseReason why) => _last = why;

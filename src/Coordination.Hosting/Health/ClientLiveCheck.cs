@@ -5,12 +5,16 @@ namespace Coordination.Hosting;
 internal sealed class ClientLiveCheck(ICoordinationClient client) : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(
-        HealthCheckContext context, CancellationToken cancellationToken = default) =>
-        Task.FromResult((client as CoordinationClient)?.Outage switch
+        HealthCheckContext context, CancellationToken cancellationToken = default)
+    {
+        var outage = (client as CoordinationClient)?.Outage;
+        outage?.NoteReadiness();
+        return Task.FromResult(outage switch
         {
-            { IsByFailure: true } outage => HealthCheckResult.Unhealthy($"The client cannot recover: {outage.Reason}."),
-            { AwaitsFailedReplica: true } outage =>
+            { IsByFailure: true } => HealthCheckResult.Unhealthy($"The client cannot recover: {outage.Reason}."),
+            { AwaitsFailedReplica: true } =>
                 HealthCheckResult.Unhealthy($"The host can never become ready: {outage.Reason}."),
             _ => ClientHealth.Live(client.State),
         });
+    }
 }

@@ -12,7 +12,9 @@ internal sealed class ClientReadyCheck(ICoordinationClient client) : IHealthChec
         HealthCheckResult ready = ClientHealth.Ready(state, isConnected && client.Session.IsValid);
 
         // Other members may serve the client. But a rolling update stops one of them as soon as this host is ready.
-        if (client is CoordinationClient { Outage.AwaitsReplica: true } && ready.Status != HealthStatus.Unhealthy)
+        var outage = (client as CoordinationClient)?.Outage;
+        outage?.NoteReadiness();
+        if (outage is { AwaitsReplica: true } && ready.Status != HealthStatus.Unhealthy)
             ready = HealthCheckResult.Unhealthy("The replica of this process has not caught up. Its log says why.");
         return Task.FromResult(ready.Status == HealthStatus.Unhealthy && context.Registration is { } registration
             ? new HealthCheckResult(registration.FailureStatus, ready.Description) : ready);

@@ -13,21 +13,19 @@ internal sealed class ReplicaTransport(CoordinationEnsemble ensemble) : ITranspo
 
     public ConnectionOrigin Origin { get; init; } = ConnectionOrigin.InProcess;
 
-    public bool IsStarting
-    {
-        get
-        {
-            if (!_wasReady && IsReady())
-                _wasReady = true;
-            return !_wasReady;
-        }
-    }
+    public bool IsStarting => !_wasReady;
 
     public string? Obstacle => ensemble.Obstacle;
 
     public bool IsOver => ensemble.IsDisposed || HasFailed;
 
     public bool HasFailed => ensemble.Failure is not null;
+
+    public void NoteReadiness()
+    {
+        if (!_wasReady && IsReady())
+            _wasReady = true;
+    }
 
     public ITransportConnection Open(IConnectionSink sink) => ensemble.Accept(sink, Origin);
 

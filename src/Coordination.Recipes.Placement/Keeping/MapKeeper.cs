@@ -50,7 +50,7 @@ internal sealed partial class MapKeeper
         _own = own;
         _logger = logger;
         _connected = new ConnectedClock(client);
-        _clock = new VerdictClock(options, _connected);
+        _clock = new VerdictClock(options, _connected.Read);
     }
 
     /// <summary>Keeps the map while the follower runs. Returns when it is cancelled or the client ends.</summary>

@@ -6,14 +6,14 @@ namespace Coordination.Recipes.Placement;
 /// Tells since when each verdict is wanted, and which are due. A verdict whose evidence has changed begins anew. So a
 /// device that came back and went again has its whole grace again.
 /// </summary>
-internal sealed class VerdictClock(PlacementOptions options, TimeProvider clock)
+internal sealed class VerdictClock(PlacementOptions options, Func<TimeSpan> readClock)
 {
     /// <summary>The longest wait. With many devices a member's turn can be years away, and no timer waits so long. One
     /// look a day costs nothing.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromDays(1);
 
-    private readonly long _start = clock.GetTimestamp();
-    private Dictionary<Verdict, long> _since = [];
+    private readonly TimeSpan _start = readClock();
+    private Dictionary<Verdict, TimeSpan> _since = [];
 
     /// <param name="wanted">All verdicts that are wanted at present.</param>
     /// <param name="rank">The number of members that act before this one.</param>
@@ -23,14 +23,14 @@ internal sealed class VerdictClock(PlacementOptions options, TimeProvider clock)
     public List<Verdict> Due(
         IEnumerable<Verdict> wanted, int rank, IReadOnlySet<int> own, out TimeSpan? next)
     {
-        long now = clock.GetTimestamp();
-        var since = new Dictionary<Verdict, long>();
+        TimeSpan now = readClock();
+        var since = new Dictionary<Verdict, TimeSpan>();
         List<Verdict> due = [];
         next = null;
         foreach (Verdict verdict in wanted)
         {
             since[verdict] = _since.GetValueOrDefault(verdict, now);
-            TimeSpan left = DelayOf(verdict, rank, own) - clock.GetElapsedTime(Beginning(since[verdict]), now);
+            TimeSpan left = DelayOf(verdict, rank, own) - (now - Beginning(since[verdict]));
             if (left <= TimeSpan.Zero)
                 due.Add(verdict);
             else if (next is null || left < next)
@@ -45,7 +45,8 @@ internal sealed class VerdictClock(PlacementOptions options, TimeProvider clock)
     /// <summary>Lets the delay of a verdict begin anew.</summary>
     public void Restart(Verdict verdict) => _since.Remove(verdict);
 
-    private long Beginning(long since) => PlantedBugs.IsOn(PlantedPlacementBugs.GraceFromStart) ? _start : since;
+    private TimeSpan Beginning(TimeSpan since) =>
+        PlantedBugs.IsOn(PlantedPlacementBugs.GraceFromStart) ? _start : since;
 
     private TimeSpan DelayOf(Verdict verdict, int rank, IReadOnlySet<int> own)
     {

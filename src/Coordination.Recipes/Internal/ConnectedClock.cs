@@ -1,24 +1,23 @@
 namespace Coordination.Recipes.Internal;
 
 /// <summary>
-/// A clock for the absence of other processes. Its timestamps stand still while the client is not connected to a
-/// quorum, because the others may be cut off too. It has no timers or time of day of its own: use the client's.
+/// A clock for the absence of other processes. It stands still while the client is not connected to a
+/// quorum, because the others may be cut off too.
 /// </summary>
 /// <remarks>
 /// If a grace began anew after each outage instead, a flapping connection could postpone its end for ever.
 /// </remarks>
-internal sealed class ConnectedClock(ICoordinationClient client) : TimeProvider
+internal sealed class ConnectedClock(ICoordinationClient client)
 {
     private readonly Lock _sync = new();
     private long _counted;
     private long? _connectedAt;
 
-    public override long TimestampFrequency => client.TimeProvider.TimestampFrequency;
-
-    public override long GetTimestamp()
+    /// <summary>Returns the time that has been counted so far.</summary>
+    public TimeSpan Read()
     {
         lock (_sync)
-            return CountAt(client.TimeProvider.GetTimestamp());
+            return client.TimeProvider.GetElapsedTime(0, CountAt(client.TimeProvider.GetTimestamp()));
     }
 
     /// <summary>Follows the connection until it is cancelled. The clock does not run before this call.</summary>

@@ -27,8 +27,8 @@ internal sealed class KeptReaper(ICoordinationClient client)
     private const int MostAtOnce = 500;
 
     private readonly ConnectedClock _clock = new(client);
-    private Dictionary<ZPath, (Zxid ChangedAt, long Since)> _seen = [];
-    private long? _lookedAt;
+    private Dictionary<ZPath, (Zxid ChangedAt, TimeSpan Since)> _seen = [];
+    private TimeSpan? _lookedAt;
     private Task? _counting;
 
     /// <summary>Completes when the reaper no longer follows the connection.</summary>
@@ -40,20 +40,17 @@ internal sealed class KeptReaper(ICoordinationClient client)
     /// <param name="cancellationToken">Stops the reaper for good.</param>
     public async ValueTask ReapAsync(PoolBook book, PoolFollower follower, CancellationToken cancellationToken)
     {
-        if (book.Kept.Count == 0 || (_lookedAt is { } before && _clock.GetElapsedTime(before) < Rest))
+        if (book.Kept.Count == 0 || (_lookedAt is { } before && _clock.Read() - before < Rest))
             return;
         _counting ??= _clock.RunAsync(cancellationToken);
-        long now = _clock.GetTimestamp();
+        TimeSpan now = _clock.Read();
         _lookedAt = now;
         _seen = book.Kept.ToDictionary(
             static slice => slice.Path,
-            slice => _seen.TryGetValue(slice.Path, out (Zxid ChangedAt, long Since) seen)
+            slice => _seen.TryGetValue(slice.Path, out (Zxid ChangedAt, TimeSpan Since) seen)
                 && seen.ChangedAt == slice.ChangedAt ? seen : (slice.ChangedAt, now));
         SliceEntry[] over =
-        [
-            .. book.Kept.Where(slice => _clock.GetElapsedTime(_seen[slice.Path].Since, now) > TimeOf(slice))
-                .Take(MostAtOnce),
-        ];
+            [.. book.Kept.Where(slice => now - _seen[slice.Path].Since > TimeOf(slice)).Take(MostAtOnce)];
         CoordinationException?[] failures = await Task.WhenAll(
             over.Select(slice => TryDeleteAsync(slice, cancellationToken))).ConfigureAwait(false);
         foreach ((SliceEntry slice, CoordinationException? failure) in over.Zip(failures))

@@ -15,7 +15,7 @@ public sealed class VerdictClockTests
     [Fact]
     public void A_device_goes_out_after_its_grace_and_not_before()
     {
-        var clock = new VerdictClock(_options, _time);
+        var clock = new VerdictClock(_options, Elapsed);
         Assert.Empty(clock.Due([Gone], 0, None, out TimeSpan? next));
         Assert.Equal(Seconds(60), next);
         _time.Advance(Seconds(59));
@@ -29,7 +29,7 @@ public sealed class VerdictClockTests
     [Fact]
     public void A_device_that_came_back_has_its_whole_grace_again()
     {
-        var clock = new VerdictClock(_options, _time);
+        var clock = new VerdictClock(_options, Elapsed);
         clock.Due([Gone], 0, None, out _);
         _time.Advance(Seconds(59));
         clock.Due([], 0, None, out _);
@@ -41,7 +41,7 @@ public sealed class VerdictClockTests
     [Fact]
     public void A_return_that_was_not_seen_shows_in_the_version_of_the_record()
     {
-        var clock = new VerdictClock(_options, _time);
+        var clock = new VerdictClock(_options, Elapsed);
         clock.Due([Gone], 0, None, out _);
         _time.Advance(Seconds(59));
         Verdict goneAgain = Gone with { RecordVersion = 6 };
@@ -53,7 +53,7 @@ public sealed class VerdictClockTests
     [Fact]
     public void Members_act_one_after_the_other()
     {
-        var clock = new VerdictClock(_options, _time);
+        var clock = new VerdictClock(_options, Elapsed);
         Assert.Equal([Back], clock.Due([Back], 0, None, out _));
         Assert.Empty(clock.Due([Back], 3, None, out TimeSpan? next));
         Assert.Equal(Seconds(6), next);
@@ -64,7 +64,7 @@ public sealed class VerdictClockTests
     [Fact]
     public void Among_very_many_devices_a_member_looks_again_after_a_day()
     {
-        var clock = new VerdictClock(new PlacementOptions { Stagger = TimeSpan.FromHours(1) }, _time);
+        var clock = new VerdictClock(new PlacementOptions { Stagger = TimeSpan.FromHours(1) }, Elapsed);
         Assert.Empty(clock.Due([Back], 10_000, None, out TimeSpan? next));
         Assert.Equal(TimeSpan.FromDays(1), next);
     }
@@ -72,7 +72,7 @@ public sealed class VerdictClockTests
     [Fact]
     public void A_member_waits_for_one_other_at_most_where_its_own_device_is_concerned()
     {
-        var clock = new VerdictClock(_options, _time);
+        var clock = new VerdictClock(_options, Elapsed);
         Assert.Empty(clock.Due([Back], 7, new HashSet<int> { 3 }, out TimeSpan? next));
         Assert.Equal(Seconds(2), next);
     }
@@ -80,7 +80,7 @@ public sealed class VerdictClockTests
     [Fact]
     public void The_longest_gone_goes_first()
     {
-        var clock = new VerdictClock(_options, _time);
+        var clock = new VerdictClock(_options, Elapsed);
         clock.Due([Gone], 0, None, out _);
         _time.Advance(Seconds(1));
         Verdict later = new(1, VerdictKind.Out, 1);
@@ -90,4 +90,6 @@ public sealed class VerdictClockTests
     }
 
     private static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);
+
+    private TimeSpan Elapsed() => _time.GetUtcNow() - _time.Start;
 }

@@ -6,7 +6,7 @@ namespace Coordination.Recipes.Internal;
 internal sealed class AsyncLock(TimeProvider timeProvider)
 {
     private readonly Lock _sync = new();
-    private readonly Queue<Completion<bool>> _waiting = [];
+    private readonly LinkedList<Completion<bool>> _waiting = [];
     private bool _isTaken;
 
     /// <summary>How many callers are queued, including those that have given up and are not removed yet.</summary>
@@ -24,7 +24,7 @@ internal sealed class AsyncLock(TimeProvider timeProvider)
     public async ValueTask EnterAsync(CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        Completion<bool> turn;
+        LinkedListNode<Completion<bool>> turn;
         lock (_sync)
         {
             if (!_isTaken)
@@ -33,15 +33,20 @@ internal sealed class AsyncLock(TimeProvider timeProvider)
                 return;
             }
 
-            // Otherwise all callers that give up during an outage would stay here until its end.
-            while (_waiting.TryPeek(out Completion<bool>? oldest) && oldest.IsDecided)
-                _waiting.Dequeue();
-            turn = new Completion<bool>(WorkScheduler.For(timeProvider));
-            _waiting.Enqueue(turn);
+            turn = _waiting.AddLast(new Completion<bool>(WorkScheduler.For(timeProvider)));
         }
 
-        turn.CancelWith(cancellationToken);
-        await turn.Task.ConfigureAwait(false);
+        try
+        {
+            turn.Value.CancelWith(cancellationToken);
+            await turn.Value.Task.ConfigureAwait(false);
+        }
+        finally
+        {
+            // Each caller removes itself, so that those that give up during an outage do not stay until its end.
+            lock (_sync)
+                _waiting.Remove(turn);
+        }
     }
 
     /// <summary>Lets the next flow through.</summary>
@@ -49,7 +54,7 @@ internal sealed class AsyncLock(TimeProvider timeProvider)
     {
         lock (_sync)
         {
-            while (_waiting.TryDequeue(out Completion<bool>? next))
+            foreach (Completion<bool> next in _waiting)
             {
                 if (next.TrySetResult(true))
                     return;

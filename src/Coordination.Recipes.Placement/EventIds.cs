@@ -14,4 +14,5 @@ internal static class EventIds
     public const int VerdictRefused = 9202;
     public const int KeepingEnded = 9203;
     public const int WriteRefused = 9204;
+    public const int DevicesNotChecked = 9205;
 }

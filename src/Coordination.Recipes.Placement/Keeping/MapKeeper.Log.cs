@@ -23,6 +23,11 @@ internal sealed partial class MapKeeper
             "The map {Path} could not be brought in step with the devices; it is tried again. {Reason}")]
         public static partial void WriteRefused(ILogger logger, string path, string reason);
 
+        [LoggerMessage(EventIds.DevicesNotChecked, LogLevel.Error,
+            "The znodes of absent devices could not be read, so the map {Path} stays as it is; the read is tried "
+            + "again. {Reason}")]
+        public static partial void DevicesNotChecked(ILogger logger, string path, string reason);
+
         [LoggerMessage(EventIds.KeepingEnded, LogLevel.Error,
             "This process no longer keeps the map of the placement {Path}. {Reason}")]
         public static partial void KeepingEnded(ILogger logger, Exception? error, string path, string reason);

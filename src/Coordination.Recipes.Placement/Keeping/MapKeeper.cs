@@ -38,6 +38,7 @@ internal sealed partial class MapKeeper
     private Zxid _mzxid;
     private bool _hasWarned;
     private bool _isBarred;
+    private bool _hasReadFailed;
 
     public MapKeeper(
         ICoordinationClient client, PlacementPaths paths, PlacementFollower follower, PlacementOptions options,
@@ -133,11 +134,14 @@ internal sealed partial class MapKeeper
                 _clock.Restart(verdict); // No event will tell if the device dies.
             }
 
+            _hasReadFailed = false;
             return true;
         }
         catch (CoordinationException failure)
         {
-            TellOnce(failure);
+            if (!_hasReadFailed)
+                Log.DevicesNotChecked(_logger, _paths.Map.Value, LoggedReason.Of(failure));
+            _hasReadFailed = true;
             return false;
         }
     }

@@ -121,10 +121,11 @@ internal sealed class PresenceWishes
     /// </summary>
     /// <remarks>
     /// A wish that was made from an open one has the data of both, and either may be the cause. Then no caller gets
-    /// the refusal yet, and the open wishes are written one by one.
+    /// the refusal yet, <paramref name="isDropped"/> is false, and the open wishes are written one by one.
     /// </remarks>
-    public bool TryRefuse(Wish wish, Exception why)
+    public bool TryRefuse(Wish wish, Exception why, out bool isDropped)
     {
+        isDropped = false;
         int place;
         lock (_sync)
         {
@@ -137,6 +138,7 @@ internal sealed class PresenceWishes
         }
 
         RemoveAt(place);
+        isDropped = true;
         wish.Done.TrySetException(why);
         return true;
     }

@@ -243,9 +243,10 @@ internal sealed partial class PresentZnode : IAsyncDisposable
     /// <summary>The znode keeps the data that it has; false if it has none that was accepted.</summary>
     private bool TryRefuse(PresenceWishes.Wish wanted, CoordinationException why)
     {
-        if (_own.Created is null || !_wishes.TryRefuse(wanted, why))
+        if (_own.Created is null || !_wishes.TryRefuse(wanted, why, out bool isDropped))
             return false;
-        Log.Unchanged(_logger, Path, LoggedReason.Of(why));
+        if (isDropped)
+            Log.Unchanged(_logger, Path, LoggedReason.Of(why));
         return true;
     }
 

@@ -3,6 +3,7 @@ using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Tests.Client;
 using Coordination.Tests.Client.Scripted;
+using Coordination.Tests.Ensemble;
 
 namespace Coordination.Tests.Recipes.Naming;
 
@@ -163,6 +164,21 @@ public sealed class ServiceDirectoryTests
         Assert.All(
             [one.Instance, Assert.Single(_world.Finish(services.GetAsync("orders")).Instances)],
             static seen => Assert.Equal((true, 7, null), (seen.IsDraining, seen.Weight, seen.Payload)));
+    }
+
+    [Fact]
+    public void A_refused_update_behind_others_is_logged_once()
+    {
+        using var log = new RecordingLogger();
+        ServiceRegistration one =
+            Register(_world.Connect().Services("/services", new ServiceOptions { LoggerFactory = log }), "10.0.0.1");
+
+        ValueTask draining = one.DrainAsync();
+        ValueTask tooMuch = one.UpdateAsync(instance => instance with { Payload = new string('x', 1 << 20) });
+
+        Assert.IsType<RequestRejectedException>(_world.Fails(tooMuch));
+        _world.Finish(draining);
+        Assert.Single(log.Lines, static line => line.Id == 7203);
     }
 
     [Fact]

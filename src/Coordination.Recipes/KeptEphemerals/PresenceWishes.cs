@@ -10,6 +10,7 @@ namespace Coordination.Recipes.KeptEphemerals;
 internal sealed class PresenceWishes
 {
     private readonly IWorkScheduler _scheduler;
+    private readonly Action<Exception> _onUnobserved;
     private readonly Lock _sync = new();
     private readonly List<Wish> _open = [];
     private Wish _newest;
@@ -20,9 +21,13 @@ internal sealed class PresenceWishes
     // Set while the cause of a refusal is sought among the open wishes.
     private bool _isOneByOne;
 
-    public PresenceWishes(IWorkScheduler scheduler, ReadOnlyMemory<byte> first)
+    /// <param name="scheduler">Continues the callers.</param>
+    /// <param name="first">The data of the first wish.</param>
+    /// <param name="onUnobserved">Gets the exception of a change whose caller no longer waits.</param>
+    public PresenceWishes(IWorkScheduler scheduler, ReadOnlyMemory<byte> first, Action<Exception> onUnobserved)
     {
         _scheduler = scheduler;
+        _onUnobserved = onUnobserved;
         _newest = _kept = new Wish(first.ToArray(), new Completion<bool>(scheduler));
         _open.Add(_newest);
     }
@@ -196,7 +201,9 @@ internal sealed class PresenceWishes
             }
             catch (Exception failed)
             {
-                later.Done.TrySetException(failed); // The application's function must not end the loop.
+                // The application's function must not end the loop.
+                if (!later.Done.TrySetException(failed))
+                    _onUnobserved(failed);
             }
         }
     }

@@ -15,6 +15,10 @@ internal sealed partial class PresentZnode
             "The update of {Path} was refused; its previous data stays. {Reason}")]
         public static partial void Unchanged(ILogger logger, ZPath path, string reason);
 
+        [LoggerMessage(EventIds.PresenceChangeFailed, LogLevel.Warning,
+            "An update of {Path} was dropped: its function threw after the caller had stopped waiting.")]
+        public static partial void ChangeFailed(ILogger logger, Exception error, ZPath path);
+
         [LoggerMessage(EventIds.PresenceReplaced, LogLevel.Warning,
             "{Path} was taken over by a later registration of the same name. This one gives up.")]
         public static partial void Replaced(ILogger logger, ZPath path);

@@ -39,7 +39,8 @@ internal sealed partial class PresentZnode : IAsyncDisposable
         _client = client;
         _terms = terms;
         _own = new OwnZnode(client, path, terms);
-        _wishes = new PresenceWishes(WorkScheduler.For(client.TimeProvider), data);
+        _wishes = new PresenceWishes(
+            WorkScheduler.For(client.TimeProvider), data, failure => Log.ChangeFailed(logger, failure, path));
         _logger = logger;
     }
 

@@ -48,6 +48,7 @@ public sealed class ServiceRegistration : IAsyncDisposable
     /// Makes the new state from the present one. The name and the id must stay. If another change comes first, or an
     /// earlier one is refused, the function is called again. That can happen after a cancellation, and the registration
     /// waits for it. So keep the function short and free of side effects. If it throws, its change is not made.
+    /// After a cancellation its exception is logged as warning 7204.
     /// </param>
     /// <param name="cancellationToken">Ends the waiting. A change that was begun is made all the same, sooner or later.
     /// </param>

@@ -181,6 +181,25 @@ public sealed class ServiceDirectoryTests
         Assert.Single(log.Lines, static line => line.Id == 7203);
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_change_that_throws_when_it_is_made_again_is_logged_if_its_caller_has_gone(bool isCancelled)
+    {
+        using var log = new RecordingLogger();
+        using var cancel = new CancellationTokenSource();
+        ServiceRegistration one =
+            Register(_world.Connect().Services("/services", new ServiceOptions { LoggerFactory = log }), "10.0.0.1");
+
+        ValueTask tooMuch = one.UpdateAsync(instance => instance with { Payload = new string('x', 1 << 20) });
+        ValueTask throwing = one.UpdateAsync(
+            instance => instance.Payload is null ? throw new FormatException() : instance, cancel.Token);
+        if (isCancelled)
+            cancel.Cancel();
+
+        _world.Fails(tooMuch);
+        _world.Fails(throwing);
+        Assert.Equal(isCancelled ? 1 : 0, log.Lines.Count(static line => line.Id == 7204));
+    }
+
     [Fact]
     public void A_change_that_throws_when_it_is_made_again_fails_only_its_own_call()
     {

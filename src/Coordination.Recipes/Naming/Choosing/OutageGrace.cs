@@ -14,6 +14,9 @@ internal sealed class OutageGrace(Roster roster)
     private static readonly TimeSpan ShortestOutage = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<string, ServiceInstance> _missing = new(StringComparer.Ordinal);
+
+    // The ids that have registered since the outage. It has not ended their sessions, so they leave at once.
+    private readonly HashSet<string> _back = new(StringComparer.Ordinal);
     private TimeSpan? _cutOffSince;
     private TimeSpan _end = TimeSpan.MinValue;
 
@@ -21,7 +24,11 @@ internal sealed class OutageGrace(Roster roster)
     public void Note(ConnectionState state, TimeSpan time)
     {
         if (state is ConnectionState.Suspended or ConnectionState.Lost)
+        {
             _cutOffSince ??= time;
+            _back.Clear();
+        }
+
         if (state != ConnectionState.Connected || _cutOffSince is not { } since)
             return;
         _cutOffSince = null;
@@ -32,12 +39,14 @@ internal sealed class OutageGrace(Roster roster)
     /// <summary>Takes an instance that has come, gone or changed; null for no instance.</summary>
     public void Change(ServiceInstance? old, ServiceInstance? now, TimeSpan time)
     {
-        if (old is not null && now is null && IsOn(time))
+        if (old is not null && now is null && !_back.Remove(old.Id) && IsOn(time))
         {
             _missing.Add(old.Id, old);
             return;
         }
 
+        if (now is not null && now.FencingToken != old?.FencingToken && _cutOffSince is null && IsOn(time))
+            _back.Add(now.Id);
         if (old is null && now is not null && _missing.Remove(now.Id, out ServiceInstance? missing))
             old = missing;
         roster.Change(old, now, time);

@@ -10,6 +10,7 @@ namespace Coordination.Tests.Recipes.Naming;
 public sealed class OutageTests
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+    private static readonly ServiceInstance One = new() { Name = "orders", Address = "a", Id = "a" };
 
     [Theory]
     [InlineData(10)]
@@ -65,29 +66,47 @@ public sealed class OutageTests
         Assert.True(wasEmpty); // Else nothing is shown by this.
     }
 
-    [Fact]
-    public void Who_goes_is_kept_only_after_an_outage_that_can_have_ended_its_session()
+    [Theory]
+    [InlineData(2, 3, 1, false)]
+    [InlineData(1, 1.2, 1.1, true)]
+    [InlineData(1, 1.2, 1.3, false)]
+    [InlineData(2, 13, 22, true)]
+    [InlineData(2, 13, 23, false)]
+    public void Who_goes_is_kept_only_after_an_outage_that_can_have_ended_its_session(
+        double cutOffAt, double connectedAt, double goneAt, bool isKept)
     {
-        ServiceInstance one = new() { Name = "orders", Address = "a", Id = "a" };
         var roster = new Roster(new ResolverOptions());
         var grace = new OutageGrace(roster);
-        bool IsChosenOnceGone(double seconds)
+        grace.Change(old: null, One, TimeSpan.Zero);
+        if (cutOffAt < goneAt)
+            grace.Note(ConnectionState.Suspended, cutOffAt * Second);
+        if (connectedAt < goneAt)
         {
-            grace.Change(old: null, one, seconds * Second);
-            grace.Change(one, now: null, seconds * Second);
-            grace.EndIfDue(seconds * Second);
-            return roster.Choose(key: null, seconds * Second) is not null;
+            grace.Note(ConnectionState.Lost, connectedAt * Second);
+            grace.Note(ConnectionState.Connected, connectedAt * Second);
         }
 
-        Assert.False(IsChosenOnceGone(0));
+        grace.Change(One, now: null, goneAt * Second);
+        grace.EndIfDue(goneAt * Second);
+
+        Assert.Equal(isKept, roster.Choose(key: null, goneAt * Second) is not null);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void An_instance_that_has_registered_again_is_kept_only_in_another_outage(bool isCutOffAgain)
+    {
+        var roster = new Roster(new ResolverOptions());
+        var grace = new OutageGrace(roster);
+        ServiceInstance again = One with { FencingToken = 2 };
+        grace.Change(old: null, One, TimeSpan.Zero);
         grace.Note(ConnectionState.Suspended, 1 * Second);
-        Assert.True(IsChosenOnceGone(1.1));
-        grace.Note(ConnectionState.Connected, 1.2 * Second);
-        Assert.False(IsChosenOnceGone(1.3));
-        grace.Note(ConnectionState.Suspended, 2 * Second);
-        grace.Note(ConnectionState.Lost, 12 * Second);
-        grace.Note(ConnectionState.Connected, 13 * Second);
-        Assert.True(IsChosenOnceGone(22));
-        Assert.False(IsChosenOnceGone(23));
+        grace.Note(ConnectionState.Connected, 20 * Second);
+        grace.Change(One, again, 21 * Second);
+        if (isCutOffAgain)
+            grace.Note(ConnectionState.Suspended, 22 * Second);
+
+        grace.Change(again, now: null, 23 * Second);
+
+        Assert.Equal(isCutOffAgain, roster.Choose(key: null, 23 * Second) is not null);
     }
 }

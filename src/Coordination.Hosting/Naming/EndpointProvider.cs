@@ -29,8 +29,8 @@ internal sealed partial class EndpointProvider : IServiceEndpointProvider
     private readonly Task _loop;
 
     // The keys are the names under which the service is registered.
-    private (ImmutableSortedDictionary<string, ServiceView> Views, CancellationTokenSource Changes) _state =
-        (ImmutableSortedDictionary.Create<string, ServiceView>(StringComparer.Ordinal), new CancellationTokenSource());
+    private (ImmutableSortedDictionary<string, FollowedService> Seen, CancellationTokenSource Changes) _state =
+        (ImmutableSortedDictionary.Create<string, FollowedService>(StringComparer.Ordinal), new());
 
     public EndpointProvider(HostServices services, KnownServices known, AskedService asked, ILogger logger)
     {
@@ -47,7 +47,7 @@ internal sealed partial class EndpointProvider : IServiceEndpointProvider
         // Endpoints from the configuration take precedence.
         if (endpoints.Endpoints.Count > 0)
             return;
-        (ImmutableSortedDictionary<string, ServiceView> Views, CancellationTokenSource Changes) state;
+        (ImmutableSortedDictionary<string, FollowedService> Seen, CancellationTokenSource Changes) state;
         lock (_sync)
             state = _state;
         endpoints.AddChangeToken(new CancellationChangeToken(state.Changes.Token));
@@ -55,13 +55,16 @@ internal sealed partial class EndpointProvider : IServiceEndpointProvider
         if (await _known.GetAsync(_asked.Name, cancellationToken).ConfigureAwait(false) is not { } all)
             return;
         IReadOnlyList<string> names = all.Matching(_asked.Name);
-        if (names.Count == 0)
+
+        // The server removes a name after its last instance, which may still be in its grace.
+        ServiceInstance[] followed = [.. state.Seen.Values.SelectMany(static service => service.GetInstances())];
+        if (names.Count == 0 && followed.Length == 0)
             return;
 
         // The first request comes before the streams have begun. So this reads the instances, and the streams then
         // report a change.
-        bool isSeen = names.All(state.Views.ContainsKey);
-        ServiceInstance[] instances = isSeen ? InstancesOf(state.Views.Values) : [];
+        bool isSeen = names.All(state.Seen.ContainsKey);
+        ServiceInstance[] instances = isSeen ? followed : [];
         if (instances.Length == 0 && (!isSeen || IsConnected))
             instances = await ReadAsync(names, isSeen || all.Names is null, cancellationToken).ConfigureAwait(false);
         IReadOnlyList<EndPoint> found = EndpointList.Of(instances, _asked);
@@ -80,9 +83,6 @@ internal sealed partial class EndpointProvider : IServiceEndpointProvider
     public override string ToString() => "Coordination";
 
     private bool IsConnected => _client.State is ConnectionState.Connected or ConnectionState.ConnectedReadOnly;
-
-    private static ServiceInstance[] InstancesOf(IEnumerable<ServiceView> views) =>
-        [.. views.SelectMany(static view => view.Instances)];
 
     /// <param name="names">The names under which the service is registered.</param>
     /// <param name="mayBeNone">Whether to return no instances, instead of an exception, if the ensemble does not
@@ -127,7 +127,7 @@ internal sealed partial class EndpointProvider : IServiceEndpointProvider
         var views = new List<ServiceView>();
         foreach (string name in names)
             views.Add(await _directory.GetAsync(name, cancellationToken).ConfigureAwait(false));
-        return InstancesOf(views);
+        return [.. views.SelectMany(static view => view.Instances)];
     }
 
     private async Task FollowAsync()
@@ -152,30 +152,40 @@ internal sealed partial class EndpointProvider : IServiceEndpointProvider
     {
         if (_followed.ContainsKey(name))
             return;
-        _followed[name] = Persistence.FollowAsync(
-            _client, pause => FollowInstancesAsync(name, pause), OnRefused, _stop.Token);
+        _followed[name] = FollowServiceAsync(name);
     }
 
-    private async Task FollowInstancesAsync(string name, RetryPause pause)
+    private async Task FollowServiceAsync(string name)
+    {
+        var service = new FollowedService(_client, name, changed => Show(name, changed));
+        await using (service.ConfigureAwait(false))
+        {
+            await Persistence
+                .FollowAsync(_client, pause => FollowInstancesAsync(name, service, pause), OnRefused, _stop.Token)
+                .ConfigureAwait(false);
+        }
+    }
+
+    private async Task FollowInstancesAsync(string name, FollowedService service, RetryPause pause)
     {
         await foreach (ServiceView view in _directory.WatchAsync(name, _stop.Token).ConfigureAwait(false))
         {
             pause.Reset();
             _known.Note(name, view);
-            Show(name, view);
+            service.Take(view);
         }
     }
 
     private void OnRefused(Exception refused) =>
         Log.NotFollowed(_logger, LoggedReason.TraceOf(refused), _asked.Name, LoggedReason.Of(refused));
 
-    private void Show(string name, ServiceView view)
+    private void Show(string name, FollowedService service)
     {
         CancellationTokenSource before;
         lock (_sync)
         {
             before = _state.Changes;
-            _state = (_state.Views.SetItem(name, view), new CancellationTokenSource());
+            _state = (_state.Seen.SetItem(name, service), new CancellationTokenSource());
         }
 
         try

@@ -1,5 +1,6 @@
 using Coordination.Recipes.Naming;
 using Coordination.Testing;
+using Coordination.Tests.Client;
 using Coordination.Transports.InMemory;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.DependencyInjection;
@@ -173,6 +174,69 @@ public sealed class EndpointProviderTests : IAsyncDisposable
 
         Assert.Single((await PopulateAsync(provider)).Endpoints);
         Assert.Empty((await PopulateAsync(stranger)).Endpoints);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void After_an_outage_instances_stay_for_ten_seconds_unless_they_come_back_and_leave(bool isNameGone)
+    {
+        var world = new InMemoryClient();
+        var link = new FaultTransport(world.Ensemble.Transport, Faults.None, seed: 1, world.Clock);
+        CoordinationClient owner = world.Connect();
+        for (int i = 1; i <= 3; i++)
+            Register(i);
+        IHost host = Build(c => c.UseTransport(_ => link), world.Clock);
+        IServiceEndpointProvider provider = ProviderOf(host);
+        Pass(seconds: 1);
+
+        link.Partition();
+        world.Finish(owner.DisposeAsync());
+        owner = world.Connect();
+        world.Finish(owner.DeleteAsync("/services/orders", cancellationToken: Stop));
+        if (!isNameGone)
+            world.Finish(owner.CreateAsync("/services/orders", cancellationToken: Stop));
+        Pass(seconds: 60);
+        link.Heal();
+        while (host.Services.GetRequiredService<ICoordinationClient>().State != ConnectionState.Connected)
+            Pass(seconds: 1);
+        Assert.Equal(3, Look().Endpoints.Count);
+
+        (ServiceRegistration first, ServiceRegistration second) = (Register(1), Register(2));
+        Assert.Equal(3, Look().Endpoints.Count);
+        world.Finish(first.DrainAsync(Stop));
+        Assert.Equal(2, Look().Endpoints.Count);
+        world.Finish(second.DisposeAsync());
+        Pass(seconds: 4);
+        Found last = Look();
+        Assert.Equal("10.0.0.3:80", Assert.Single(last.Endpoints).EndPoint.ToString());
+
+        Pass(seconds: 3);
+        Assert.True(last.ChangeToken?.HasChanged);
+        Assert.Empty(Look().Endpoints);
+        world.Finish(provider.DisposeAsync());
+        ValueTask ending = ((IAsyncDisposable)host).DisposeAsync();
+        Pass(seconds: 1);
+        world.Finish(ending);
+
+        ServiceRegistration Register(int number) => world.Finish(owner.Services().RegisterAsync(
+            new ServiceInstance { Name = "orders", Address = $"10.0.0.{number}", Port = 80 }, Stop));
+
+        Found Look()
+        {
+            // Messages take time on this link.
+            Pass(seconds: 0.5);
+            var found = new Found();
+            ValueTask populating = provider.PopulateAsync(found, Stop);
+            Pass(seconds: 0.5);
+            world.Finish(populating);
+            return found;
+        }
+
+        void Pass(double seconds)
+        {
+            Stop.ThrowIfCancellationRequested();
+            for (int step = 0; step < 50 * seconds; step++)
+                world.Clock.PassMs(20);
+        }
     }
 
     private static async Task<ServiceRegistration> RegisterAsync(

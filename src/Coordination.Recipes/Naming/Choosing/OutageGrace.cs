@@ -5,7 +5,8 @@ namespace Coordination.Recipes.Naming.Choosing;
 /// instances, too. Their sessions end, but most of them live, and register again as soon as they are connected. So for
 /// a while after an outage, an instance that has vanished is chosen as before, until it is back.
 /// </summary>
-internal sealed class OutageGrace(Roster roster)
+/// <param name="roster">Gets the changes that count; null if the caller reads <see cref="Missing"/> instead.</param>
+internal sealed class OutageGrace(Roster? roster)
 {
     // By default clients wait for up to 5 s between two attempts to reconnect.
     private static readonly TimeSpan Length = TimeSpan.FromSeconds(10);
@@ -19,6 +20,12 @@ internal sealed class OutageGrace(Roster roster)
     private readonly HashSet<string> _back = new(StringComparer.Ordinal);
     private TimeSpan? _cutOffSince;
     private TimeSpan _end = TimeSpan.MinValue;
+
+    /// <summary>The instances that have vanished and are still chosen.</summary>
+    public IReadOnlyCollection<ServiceInstance> Missing => _missing.Values;
+
+    /// <summary>The time for the next <see cref="EndIfDue"/>; null in an outage, or if none is missing.</summary>
+    public TimeSpan? DueAt => _missing.Count > 0 && _cutOffSince is null ? _end : null;
 
     /// <summary>Takes a new connection state of the resolver's client.</summary>
     public void Note(ConnectionState state, TimeSpan time)
@@ -49,7 +56,7 @@ internal sealed class OutageGrace(Roster roster)
             _back.Add(now.Id);
         if (old is null && now is not null && _missing.Remove(now.Id, out ServiceInstance? missing))
             old = missing;
-        roster.Change(old, now, time);
+        roster?.Change(old, now, time);
     }
 
     /// <summary>Takes the instances out of the roster that have not come back in time.</summary>
@@ -58,7 +65,7 @@ internal sealed class OutageGrace(Roster roster)
         if (_missing.Count == 0 || IsOn(time))
             return;
         foreach (ServiceInstance gone in _missing.Values)
-            roster.Change(gone, now: null, time);
+            roster?.Change(gone, now: null, time);
         _missing.Clear();
     }
 

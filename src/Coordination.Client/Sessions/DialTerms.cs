@@ -16,7 +16,6 @@ internal sealed class DialTerms(SessionSettings settings)
     private int _unanswered; // Attempts in a row that no server answered.
     private int _searches; // For a quorum, since a server began to serve the client.
     private bool _isWaiting;
-    private bool _endsPreparation; // Whether the next answer is the one that has brought the session into force.
     private bool _hasMetReadOnly; // Whether a server without a quorum has answered an attempt from zero in this round.
     private long? _refusedSince;
 
@@ -29,13 +28,6 @@ internal sealed class DialTerms(SessionSettings settings)
 
     /// <summary>Whether the client needs a server with a quorum, because it found one or resumes a ticket.</summary>
     public bool NeedsQuorum { get; private set; }
-
-    /// <summary>
-    /// Whether the session in force was taken over from another client, and nothing was answered in it yet. If it is
-    /// lost now, a new one is asked for. An application compares the ids to learn whether its znodes are still there:
-    /// an emptied session under the old id would mislead it.
-    /// </summary>
-    public bool IsUntried { get; private set; }
 
     /// <param name="now">The time of the attempt.</param>
     /// <param name="isInForce">
@@ -79,16 +71,8 @@ internal sealed class DialTerms(SessionSettings settings)
         return Backoff.Delay(_failures++, settings.MinReconnectDelay, most, Jitter.Draw(random));
     }
 
-    /// <summary>A session comes into force.</summary>
-    public void Begun(bool isInherited, bool isPrepared) => (IsUntried, _endsPreparation) = (isInherited, isPrepared);
-
     /// <summary>A server answers requests. The count of failures begins again.</summary>
-    public void Heard()
-    {
-        _failures = 0;
-        IsUntried &= _endsPreparation;
-        _endsPreparation = false;
-    }
+    public void Heard() => _failures = 0;
 
     /// <summary>A server closed the connection before it served the client.</summary>
     public void Failed(long now, CloseReason why)

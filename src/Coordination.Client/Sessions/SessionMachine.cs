@@ -18,11 +18,10 @@ internal sealed class SessionMachine
     private readonly SessionSettings _settings;
     private readonly Queue<SessionOutput> _outputs = new();
     private readonly DialTerms _terms;
+    private readonly WantedSession _wanted;
     private readonly TransportOrder _order;
     private readonly Heartbeat _heartbeat = new();
 
-    // The session to ask for while none is in force: another client's, or one whose leases have ended here.
-    private SessionTicket? _resume;
     private SessionTimes _times;
     private long _dialledAt;
     private long _dialAt;
@@ -32,7 +31,7 @@ internal sealed class SessionMachine
     public SessionMachine(SessionSettings settings)
     {
         _settings = settings;
-        _resume = settings.Resume;
+        _wanted = new WantedSession(settings.Resume);
         _terms = new DialTerms(settings);
         _order = new TransportOrder(settings.TransportCount);
         _times = settings.TimesFor(settings.TimeoutMs, remembersAnswers: true);
@@ -50,7 +49,7 @@ internal sealed class SessionMachine
     public SessionGrant Granted { get; private set; }
 
     /// <summary>Whether that is a session that this client has counted as lost.</summary>
-    public bool IsLapsed { get; private set; }
+    public bool IsLapsed => _wanted.IsLapsed;
 
     /// <summary>What proves the session that the server in use has granted.</summary>
     public SessionProof Proof { get; } = new();
@@ -98,7 +97,11 @@ internal sealed class SessionMachine
         if (LoseIfOverdue(now) || !IsServed)
             return;
         if (Phase == SessionPhase.Up)
+        {
             _terms.Heard();
+            _wanted.Heard();
+        }
+
         _heartbeat.Answered(now, sentAt);
         Proof.Answered(now, sentAt, isCommitted);
     }
@@ -147,7 +150,7 @@ internal sealed class SessionMachine
             return;
 
         _terms.Answered(answer.IsReadOnly && !answer.IsExpired);
-        SessionId asked = Session?.Ticket.Id ?? _resume?.Id ?? SessionId.None;
+        SessionId asked = Session?.Ticket.Id ?? _wanted.Ticket?.Id ?? SessionId.None;
         bool isGone = answer.IsExpired || (asked != SessionId.None && answer.Session != asked);
         if (isGone && asked != SessionId.None)
         {
@@ -170,15 +173,15 @@ internal sealed class SessionMachine
 
     /// <summary>The granted session is prepared: it holds nothing that the client has counted as lost.</summary>
     /// <param name="now">When.</param>
-    /// <param name="isBusy">Whether the server was too busy to finish. The client then tries again.</param>
-    public void Prepared(long now, bool isBusy = false)
+    /// <param name="isRefused">Whether the server has refused a step. The client then tries again.</param>
+    public void Prepared(long now, bool isRefused = false)
     {
         if (Phase != SessionPhase.Preparing)
             return;
-        if (now < ValidUntil && !isBusy)
+        if (now < ValidUntil && !isRefused)
             Serve(SessionOutputKind.Begin);
         else
-            LeaveServer(now); // It was busy or took too long: the next attempt has less to do.
+            LeaveServer(now); // It was refused or took too long: the next attempt has less to do.
     }
 
     /// <summary>The server in use has no quorum, and another server has one. The client moves there.</summary>
@@ -195,7 +198,7 @@ internal sealed class SessionMachine
     {
         if (Phase != SessionPhase.Preparing)
             return;
-        ForgetTicket();
+        _wanted.Forget();
         Put(SessionOutputKind.HangUp);
         DialOrStop(now);
     }
@@ -208,7 +211,7 @@ internal sealed class SessionMachine
         if (why == CloseReason.AuthFailed)
             Stop();
         else if (why is CloseReason.SessionExpired or CloseReason.SessionClosed && (
-            Session is not null || _resume is not null))
+            Session is not null || _wanted.Ticket is not null))
         {
             EndSession();
             Put(SessionOutputKind.HangUp);
@@ -260,8 +263,8 @@ internal sealed class SessionMachine
     {
         Phase = SessionPhase.Dialling;
         _dialledAt = now;
-        _terms.Next(now, isInForce: Session is not null, resumed: IsLapsed ? null : _resume?.Id);
-        SessionTicket ticket = Session?.Ticket ?? _resume ?? default;
+        _terms.Next(now, isInForce: Session is not null, resumed: IsLapsed ? null : _wanted.Ticket?.Id);
+        SessionTicket ticket = Session?.Ticket ?? _wanted.Ticket ?? default;
         _outputs.Enqueue(new SessionOutput(
             SessionOutputKind.Dial, _order.Current, ticket, _terms.IsFromZero, _terms.NeedsQuorum));
     }
@@ -323,18 +326,18 @@ internal sealed class SessionMachine
         _heartbeat.Begin(_times, now);
         _seekAt = long.MaxValue;
         bool isResumed = Session is not null;
-        Proof.Begin(_times, _dialledAt, isNew: !isResumed && _resume is null, answer.IsReadOnly);
+        Proof.Begin(_times, _dialledAt, isNew: !isResumed && _wanted.Ticket is null, answer.IsReadOnly);
         if (!isResumed && now >= ValidUntil)
         {
             // The answer came too late to prove the session. If it came into force now, all that it holds would be
             // lost.
-            _resume = Granted.Ticket;
+            _wanted.Ticket = Granted.Ticket;
             Put(SessionOutputKind.HangUp);
             DialOrStop(now);
             return;
         }
 
-        if (!isResumed && (IsLapsed || _terms.IsFromZero || (_resume is not null && !answer.RemembersAnswers)))
+        if (!isResumed && (IsLapsed || _terms.IsFromZero || (_wanted.Ticket is not null && !answer.RemembersAnswers)))
         {
             Phase = SessionPhase.Preparing;
             Put(SessionOutputKind.Prepare);
@@ -349,8 +352,8 @@ internal sealed class SessionMachine
     {
         _terms.Served();
         if (how == SessionOutputKind.Begin)
-            _terms.Begun(isInherited: _resume is not null && !IsLapsed, isPrepared: Phase == SessionPhase.Preparing);
-        ForgetTicket();
+            _wanted.Begun(isPrepared: Phase == SessionPhase.Preparing);
+        _wanted.Forget();
         Session = Granted;
         Phase = SessionPhase.Up;
         _seekAt = Granted.IsReadOnly ? _heartbeat.HeardAt : long.MaxValue;
@@ -365,8 +368,7 @@ internal sealed class SessionMachine
         SessionTicket ticket = Session!.Value.Ticket; // Not null: it is overdue.
         bool isOnLine = Phase is SessionPhase.Up or SessionPhase.Dialling;
         EndSession();
-        if (!_terms.IsUntried)
-            (_resume, IsLapsed) = (ticket, !PlantedBugs.IsOn(PlantedBugs.TakesUpGivenUpSession));
+        _wanted.Lapse(ticket);
         if (_isClosing)
         {
             Stop();
@@ -381,16 +383,10 @@ internal sealed class SessionMachine
         return true;
     }
 
-    private void ForgetTicket()
-    {
-        _resume = null;
-        IsLapsed = false;
-    }
-
     private void EndSession()
     {
         _heartbeat.Stop();
-        ForgetTicket();
+        _wanted.Forget();
         if (Session is null)
             return;
         Session = null;

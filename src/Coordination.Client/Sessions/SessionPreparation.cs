@@ -59,7 +59,7 @@ internal sealed class SessionPreparation(
         if (CommittedWrites.IsCommitted(OpCode.Multi, answer.Code))
             Sync(isLapsed);
         else
-            machine.Prepared(clock.GetTimestamp(), isBusy: true);
+            machine.Prepared(clock.GetTimestamp(), isRefused: true);
     });
 
     private void Sync(bool isLapsed) => Ask(new SyncRequest(ZPath.Root), answer =>
@@ -149,7 +149,7 @@ internal sealed class SessionPreparation(
         pipe.SendNow(new ControlCall<T>(request, outlivesConnection: false, answer =>
         {
             if (answer.Code == ErrorCode.ThrottledOp)
-                machine.Prepared(clock.GetTimestamp(), isBusy: true);
+                machine.Prepared(clock.GetTimestamp(), isRefused: true);
             else
                 answered(answer);
         }));

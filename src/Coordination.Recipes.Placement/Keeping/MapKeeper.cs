@@ -35,6 +35,7 @@ internal sealed partial class MapKeeper
     // is logged once.
     private readonly HashSet<Verdict> _refused = [];
     private readonly Dictionary<int, Verdict> _told = [];
+    private readonly Dictionary<int, Verdict> _hidden = []; // Against the devices that were hidden at the last look.
     private Zxid _mzxid;
     private bool _hasWarned;
     private bool _isBarred;
@@ -127,11 +128,21 @@ internal sealed partial class MapKeeper
             Verdict[] absences = [.. due.Where(static verdict => verdict.Kind == VerdictKind.Out)];
             HashSet<int> hidden = await new PlacementReader(_client, _paths)
                 .FindHiddenAsync(absences.Select(static verdict => verdict.Device), stop).ConfigureAwait(false);
-            foreach (Verdict verdict in absences.Where(verdict => hidden.Contains(verdict.Device)))
+            foreach (Verdict verdict in absences)
             {
-                Warn(verdict, "This process has no right to read the znodes of the device.");
+                if (hidden.Contains(verdict.Device))
+                {
+                    _hidden[verdict.Device] = verdict;
+                    Warn(verdict, "This process has no right to read the znodes of the device.");
+                }
+                else if (!_hidden.Remove(verdict.Device, out Verdict spared) || spared != verdict)
+                {
+                    continue;
+                }
+
+                // No event tells when a hidden device goes. So its grace begins with the look that finds it gone.
                 due.Remove(verdict);
-                _clock.Restart(verdict); // No event will tell if the device dies.
+                _clock.Restart(verdict);
             }
 
             _hasReadFailed = false;

@@ -35,7 +35,10 @@ public sealed class HiddenDeviceTests
             string warning = Assert.Single(log.Lines, static line => line.Id == 9202).Text;
             Assert.Matches($"^Device {Hidden}: .* right to read", warning);
 
+            await process.TimeProvider.DelayAsync(TimeSpan.FromMinutes(5)); // Between two looks.
             await process.Client.DeleteAsync(paths.UpOf(Hidden));
+            await process.TimeProvider.DelayAsync(TimeSpan.FromMinutes(9));
+            Assert.True(member.Current.Map.StatusOf(Hidden).IsIn);
             await process.TimeProvider.DelayAsync(TimeSpan.FromMinutes(11));
             Assert.Equal(hidesRecord, member.Current.Map.StatusOf(Hidden).IsIn);
         }).Ended;

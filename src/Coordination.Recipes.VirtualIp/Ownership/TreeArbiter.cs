@@ -20,6 +20,7 @@ namespace Coordination.Recipes.VirtualIp.Ownership;
 internal sealed partial class TreeArbiter : IArbiter
 {
     private static readonly ArbiterNews StandingBy = new(VirtualIpState.Backup, "another process can own the address");
+    private static readonly ArbiterNews AddressRefused = new(VirtualIpState.Fault, TreeTerm.Refusal);
 
     private readonly ICoordinationClient _client;
     private readonly ZPath _path;
@@ -35,6 +36,7 @@ internal sealed partial class TreeArbiter : IArbiter
     private Fitness _fitness;
     private TreeTerm? _term;
     private bool _isCandidacyRefused;
+    private bool _isAddressRefused; // In the last term.
 
     public TreeArbiter(
         ICoordinationClient client, ZPath path, TreeOptions options, IAddressLink link, ILoggerFactory? logs,
@@ -114,6 +116,7 @@ internal sealed partial class TreeArbiter : IArbiter
                 continue;
             }
 
+            _isAddressRefused = false;
             _tell(StandingBy);
             await StandAsync(wish, end).ConfigureAwait(false);
             seen = null;
@@ -160,7 +163,7 @@ internal sealed partial class TreeArbiter : IArbiter
     private void OnAdmitted()
     {
         if (_isCandidacyRefused)
-            _tell(StandingBy);
+            _tell(_isAddressRefused ? AddressRefused : StandingBy);
         _isCandidacyRefused = false;
     }
 
@@ -190,8 +193,9 @@ internal sealed partial class TreeArbiter : IArbiter
         if (!addresses.TryTake())
         {
             await addresses.WaitUntilGoneAsync().ConfigureAwait(false);
+            _isAddressRefused |= addresses.IsRefused;
             if (addresses.IsRefused)
-                _tell(new ArbiterNews(VirtualIpState.Fault, TreeTerm.Refusal));
+                _tell(AddressRefused);
             if (addresses.IsRefused || leadership.IsHeld)
                 throw new InvalidOperationException(DescribeRefusal(addresses));
             return; // The leadership was lost before it began.
@@ -213,8 +217,8 @@ internal sealed partial class TreeArbiter : IArbiter
             if (!PlantedBugs.IsOn(PlantedVirtualIpBugs.HandsOverFirst))
                 addresses.Dispose(); // Before anybody else can lead.
             Volatile.Write(ref _term, null);
-            _tell(addresses.IsRefused
-                ? new ArbiterNews(VirtualIpState.Fault, TreeTerm.Refusal) : Describe(term, leadership));
+            _isAddressRefused = addresses.IsRefused;
+            _tell(_isAddressRefused ? AddressRefused : Describe(term, leadership));
             LookAgain(); // A changed priority counts in the next candidacy.
         }
 

@@ -271,6 +271,28 @@ public sealed class TreeOwnerTests
         }).Ended;
     });
 
+    [Fact]
+    public Task A_fault_of_the_interface_outlasts_a_refused_candidacy() => Simulation.RunAsync(1, async simulation =>
+    {
+        simulation.InMemory();
+        await simulation.Spawn("first", async process =>
+        {
+            await using VirtualIpOwner broken = Start(process, _first);
+            await broken.WaitForOwnershipAsync();
+            await using VirtualIpOwner successor = Start(process, _second);
+            await process.TimeProvider.DelayAsync(Second);
+            await process.Client.SetAclAsync(Path, [new Acl(Permissions.All & ~Permissions.Create, AuthId.Anyone)]);
+
+            _first.Refuses = true;
+            await process.TimeProvider.DelayAsync(30 * Second);
+            Assert.Contains("NoAuth", broken.Status.Reason, StringComparison.Ordinal);
+            await process.Client.SetAclAsync(Path, Acl.Open);
+            await process.TimeProvider.DelayAsync(120 * Second);
+
+            Assert.Equal("the interface refuses the address", broken.Status.Reason);
+        }).Ended;
+    });
+
     private static VirtualIpOwner Start(
         SimulatedProcess process, FakeLink link, int priority = 100, bool preempts = false) =>
         Create(process, link, priority, preempts).Begin();

@@ -137,14 +137,18 @@ internal sealed class PeerListener : IDisposable
             // A replica may close the connection, but not say what nobody can read.
             bool isClosed = error is SocketException or ObjectDisposedException or EndOfStreamException
                 or IOException { InnerException: SocketException or ObjectDisposedException };
-            // Health checks connect and leave, and so does a replica that stops just then.
-            LogLevel level = error is EndOfStreamException ? LogLevel.Debug : LogLevel.Warning;
+            // Health checks connect and leave, and so does a replica that stops or gets new members just then.
+            LogLevel level = HasLeft(error) ? LogLevel.Debug : LogLevel.Warning;
             string reason = _links.Describe(error);
             if ((peer == default || !isClosed) && !_isOver && (level == LogLevel.Debug || _refused.IsDue(from, reason)))
                 PeerLog.Refused(_links.Logger, level, _self, dialler, reason);
             End(socket, peer);
         }
     }
+
+    private static bool HasLeft(Exception error) => error is EndOfStreamException
+        || (error.InnerException as SocketException)?.SocketErrorCode
+            is SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.Shutdown;
 
     /// <exception cref="EndOfStreamException">The other side has left before its first byte.</exception>
     private static void RequireWord(Socket socket)

@@ -59,6 +59,22 @@ public sealed class StrangerTests : IAsyncDisposable
         Assert.DoesNotContain(_log.Lines, static line => line.Level >= LogLevel.Warning);
     }
 
+    // A replica does so when its members change, for example while the cluster is founded.
+    [Fact]
+    public async Task One_that_resets_the_connection_during_its_hello_is_no_warning()
+    {
+        Start(tls: null);
+
+        using (var dialler = new Socket(SocketType.Stream, ProtocolType.Tcp) { LingerState = new(true, 0) })
+        {
+            await dialler.ConnectAsync(_port);
+            await dialler.SendAsync("COOR"u8.ToArray());
+        }
+
+        await _refused.Task.WaitAsync(TestContext.Current.CancellationToken);
+        Assert.DoesNotContain(_log.Lines, static line => line.Level >= LogLevel.Warning);
+    }
+
     private void Start(PeerTlsOptions? tls)
     {
         _peers = new TcpPeers(new RaftReplicaOptions { Peers = [new RaftPeer(1, $"{_port}")], PeerTls = tls }, _log);

@@ -82,13 +82,17 @@ public sealed class EnsembleLimits
     /// <summary>
     /// The most watches of all clients, from 0; 1,000,000 by default. Beyond it, a read or request that arms a watch is
     /// refused with <see cref="ErrorCode.ThrottledOp"/>. The same happens if all watched paths together have 256
-    /// million characters. A tenth more is reserved for clients that reconnect, and for connections with few watches if
-    /// another one has used up the rest.
+    /// million characters, or 256 for each watch of a higher limit. A tenth more is reserved for clients that
+    /// reconnect, and for connections with few watches if another one has used up the rest.
     /// </summary>
     public int Watches { get; set; } = 1_000_000;
 
-    /// <summary>The most characters of all watched paths: 256 for each watch of the default limit.</summary>
-    internal long WatchedLength { get; set; } = 256_000_000;
+    /// <summary>The most characters of all watched paths: see <see cref="Watches"/>.</summary>
+    internal long WatchedLength
+    {
+        get => field > 0 ? field : Math.Max(256L * Watches, 256_000_000);
+        set;
+    }
 
     /// <summary>The most sessions, from 1; 1,000,000 by default. A client that asks for one more is refused.</summary>
     public int Sessions { get; set; } = 1_000_000;

@@ -35,7 +35,7 @@ internal sealed partial class PeriodicCleanup
             EventIds.TooMany,
             LogLevel.Warning,
             "Too many {What} - max is {Max}. Clients refused: {Refused}.")]
-        public static partial void TooMany(ILogger logger, string what, int max, long refused);
+        public static partial void TooMany(ILogger logger, string what, long max, long refused);
 
         [LoggerMessage(
             EventIds.Overloaded,

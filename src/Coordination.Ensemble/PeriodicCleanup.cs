@@ -21,7 +21,7 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
     private readonly Reaper _reaper;
     private readonly List<ServedSession> _due = []; // These three lists belong to one tick. Most ticks find nothing.
     private readonly List<QuotaWarning> _quotas = [];
-    private readonly List<(string What, int Most, long Count)> _refusals = [];
+    private readonly List<(string What, long Most, long Count)> _refusals = [];
     private readonly Dictionary<(ZPath, QuotaResource, bool), RareLine> _quotaLines = [];
     private bool _hasToldFailure;
 
@@ -90,7 +90,7 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
             Log.Paused(_logger, _state.Options.Name);
         foreach (QuotaWarning warning in _quotas)
             Say(warning);
-        foreach ((string what, int most, long count) in _refusals)
+        foreach ((string what, long most, long count) in _refusals)
             Log.TooMany(_logger, what, most, count);
         if (writers > 0)
             Log.Overloaded(_logger, _state.Options.Name, writers);

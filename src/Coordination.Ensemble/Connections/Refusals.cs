@@ -13,7 +13,7 @@ internal sealed class Refusals(TimeProvider time)
     private const int MostAddresses = 100;
 
     private readonly RareLine _line = new(time, RareLine.Usual);
-    private readonly Dictionary<(string What, UInt128? Address), (int Most, long Count)> _refused = [];
+    private readonly Dictionary<(string What, UInt128? Address), (long Most, long Count)> _refused = [];
     private readonly RareLine _writersLine = new(time, RareLine.Usual);
     private long _writers;
 
@@ -29,30 +29,30 @@ internal sealed class Refusals(TimeProvider time)
     }
 
     /// <summary>Counts a client that was refused at the limit of sessions.</summary>
-    public void AddSession(int most) => Add(("sessions", null), most);
+    public void AddSession(long most) => Add(("sessions", null), most);
 
     /// <summary>Counts a client that was disconnected at a limit of watches or events.</summary>
-    public void AddWatcher(string what, int most) => Add((what, null), most);
+    public void AddWatcher(string what, long most) => Add((what, null), most);
 
     /// <summary>
     /// Counts a refused connection: at the limit of its address, or at that of all if the address is null.
     /// </summary>
-    public void AddConnection(UInt128? address, int most) => Add(("connections", address), most);
+    public void AddConnection(UInt128? address, long most) => Add(("connections", address), most);
 
     /// <summary>
     /// Takes the refusals that are to be logged now: what there is too much of, the limit, and how many clients were
     /// refused.
     /// </summary>
-    public void TakeDue(List<(string What, int Most, long Count)> into)
+    public void TakeDue(List<(string What, long Most, long Count)> into)
     {
         if (_refused.Count == 0 || !_line.IsDue(out _))
             return;
-        foreach (((string what, UInt128? address), (int most, long count)) in _refused)
+        foreach (((string what, UInt128? address), (long most, long count)) in _refused)
             into.Add((address is { } from ? $"{what} from {AddressText.Of(from)}" : what, most, count));
         _refused.Clear();
     }
 
-    private void Add((string What, UInt128? Address) what, int most)
+    private void Add((string What, UInt128? Address) what, long most)
     {
         if (_refused.Count >= MostAddresses && !_refused.ContainsKey(what))
             what.Address = null;

@@ -102,7 +102,7 @@ internal sealed class WatchCatchUp
         if (state.Watches.Count + WatchPlaces.CountOf(request) > limits.Watches)
             state.Refusals.AddWatcher("watches", limits.Watches);
         else
-            state.Refusals.AddWatcher("characters of watched paths", (int)limits.WatchedLength);
+            state.Refusals.AddWatcher("characters of watched paths", limits.WatchedLength);
         connection.Close(CloseReason.Disconnected);
         return true;
     }

@@ -20,6 +20,10 @@ public class LimitTests
         Assert.Null(client.Sink.Closed);
     }
 
+    [Theory, InlineData(10, 256_000_000), InlineData(10_000_000, 2_560_000_000)]
+    public void The_limit_of_watched_characters_grows_with_that_of_watches(int watches, long characters) =>
+        Assert.Equal(characters, new EnsembleLimits { Watches = watches }.WatchedLength);
+
     [Fact]
     public void Data_of_a_znode_by_default()
     {

@@ -1,6 +1,5 @@
 using Coordination.Ensemble.Watches;
 using Coordination.Internal;
-using Coordination.Transports;
 
 namespace Coordination.Ensemble.Connections;
 
@@ -56,7 +55,7 @@ internal sealed class Outbox(EventBudget budget)
     {
         if (item.Body is WatchEvent)
             CountEvents(1, item.Bytes);
-        else if (item.Body is not (CloseReason or ConnectResponse or Receipt))
+        else if (item.IsAnswer)
             AnswerBytes += item.Bytes;
         if (Count == _filling.Length)
             Array.Resize(ref _filling, Math.Max(1, 2 * Count));

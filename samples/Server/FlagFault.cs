@@ -50,6 +50,7 @@ internal static class FlagFault
         ["--max-connections"] = Limit,
         ["--max-connections-per-address"] = Limit,
         ["--max-frame"] = "a whole number of bytes from 1",
+        ["--max-answer"] = "a whole number of bytes from 1",
     };
 
     // The options that a flag can set to a value which the library refuses.
@@ -62,6 +63,7 @@ internal static class FlagFault
         [nameof(EnsembleOptions.MaxSessionTimeout)] = "--max-session-ms",
         [nameof(EnsembleOptions.ReapInterval)] = "--container-check-ms",
         [nameof(CoordinationServerOptions.MaxFrameBytes)] = "--max-frame",
+        [nameof(CoordinationServerOptions.MaxAnswerBytes)] = "--max-answer",
         [nameof(CoordinationServerOptions.FourLetterWords)] = "--four-letter-words",
     };
 

@@ -218,6 +218,7 @@ internal sealed class ServerFlags
         "--max-connections" => Is(Ensemble.Limits.Connections = value == 0 ? int.MaxValue : value),
         "--max-connections-per-address" => Is(Ensemble.Limits.ConnectionsPerAddress = value),
         "--max-frame" => value > 0 && Is(Server.MaxFrameBytes = value),
+        "--max-answer" => value > 0 && Is(Server.MaxAnswerBytes = value),
         "--metrics-port" => value <= IPEndPoint.MaxPort && Is(MetricsPort = value),
         _ => false,
     };
@@ -368,6 +369,7 @@ internal sealed class ServerFlags
         {
             EndPoint = new IPEndPoint(_address, port),
             MaxFrameBytes = Server.MaxFrameBytes,
+            MaxAnswerBytes = Server.MaxAnswerBytes,
             MaxSockets = Server.MaxSockets,
             MaxOutstanding = Server.MaxOutstanding,
             SaslUsers = Server.SaslUsers,

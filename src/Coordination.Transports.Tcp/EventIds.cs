@@ -18,6 +18,7 @@ internal static class EventIds
     public const int MalformedFrame = 4013;
     public const int MalformedRequest = 4014;
     public const int BuffersFull = 4015;
+    public const int LongAnswer = 4016;
     public const int Dialled = 4100;
     public const int Unreachable = 4101;
     public const int ServerBroken = 4102;

@@ -40,8 +40,8 @@ internal sealed class PartedReads(ICoordinationClient client, ReadOptions? optio
             IRequest[] part = [.. reads.Skip(results.Count).Take(AreParted ? _part : int.MaxValue)];
             try
             {
-                IReadOnlyList<OperationResult> read =
-                    await client.ReadManyAsync(part, options, cancellationToken).ConfigureAwait(false);
+                IReadOnlyList<OperationResult> read = await client
+                    .ReadManyAsync(DivisibleReads.Of(part), options, cancellationToken).ConfigureAwait(false);
                 results.AddRange(read);
                 if (AreParted)
                     _part = (int)Math.Clamp(_partBytes * part.Length / BytesOf(read), 1, 2 * _part);

@@ -62,7 +62,7 @@ internal static class RequestMaker
         var reads = new IRequest[operations.Count];
         for (int i = 0; i < reads.Length; i++)
             reads[i] = Read(operations[i], i, chroot);
-        return new MultiReadRequest(reads);
+        return new MultiReadRequest(operations is DivisibleReads ? new DivisibleReads(reads) : reads);
     }
 
     // Copies the data. The marker for no data stays as it is.

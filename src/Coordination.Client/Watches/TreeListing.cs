@@ -1,4 +1,5 @@
 using Coordination.Calls;
+using Coordination.Internal;
 using Coordination.Requests;
 using Coordination.Work;
 
@@ -124,7 +125,7 @@ internal sealed class TreeListing
     /// </summary>
     private async ValueTask<bool> TryReadTogetherAsync(ClientCore core, ZPath[] batch, Queue<ZPath> unread)
     {
-        IRequest[] reads = [.. batch.Select(static path => (IRequest)new GetChildrenRequest(path))];
+        var reads = new DivisibleReads(batch.Select(static path => (IRequest)new GetChildrenRequest(path)));
         Answered<MultiResponse> answered;
         try
         {

@@ -27,6 +27,9 @@ internal sealed partial class Delivery(EnsembleConnection connection, IConnectio
     /// <inheritdoc cref="IPacedSink.MostWaitingBytes" />
     public int MostWaitingBytes { get; } = (sink as IPacedSink)?.MostWaitingBytes ?? EnsembleLimits.UndeliveredBytes;
 
+    /// <inheritdoc cref="IPacedSink.MostAnswerBytes" />
+    public int MostAnswerBytes => _paced?.MostAnswerBytes ?? EnsembleLimits.UndeliveredBytes;
+
     /// <summary>Tells the sink nothing more, except what is being told now.</summary>
     public void Silence() => _isSilent = true;
 

@@ -72,6 +72,9 @@ internal sealed class EnsembleConnection : Watcher<EnsembleConnection>, ITranspo
     /// <inheritdoc cref="IPacedSink.MostWaitingBytes" />
     public int MostWaitingBytes => _delivery.MostWaitingBytes;
 
+    /// <inheritdoc cref="IPacedSink.MostAnswerBytes" />
+    public int MostAnswerBytes => _delivery.MostAnswerBytes;
+
     /// <summary>Whether the last write that was examined may have fired a watch of this connection.</summary>
     public bool WatchesOwnWrites { get; private set; }
 

@@ -14,6 +14,9 @@ internal interface IPacedSink : IConnectionSink
     /// </summary>
     int MostWaitingBytes { get; }
 
+    /// <summary>The most bytes of one list or multi-read.</summary>
+    int MostAnswerBytes { get; }
+
     /// <summary>Whether it seems to have no room. Asked before each item, so it must be cheap.</summary>
     bool IsFull { get; }
 

@@ -23,9 +23,15 @@ internal static class LongAnswer
         return typeof(T) == typeof(GetEphemeralsRequest) ? connection.MostWaitingBytes : 0;
     }
 
+    /// <summary>The most bytes that the answer to a request may have.</summary>
+    public static int LimitOf<T>(EnsembleConnection connection, in T request)
+        where T : IRequest => request is MultiReadRequest { Operations: DivisibleReads }
+        ? Math.Min(connection.MostAnswerBytes, connection.MostWaitingBytes)
+        : connection.MostAnswerBytes;
+
     /// <summary>Refuses a request whose answer would be too long. The answer itself was not made.</summary>
     public static CallFailure Refuse(EnsembleConnection connection, IRequest request) =>
-        Refuse(Measure(connection, request), connection.MostWaitingBytes);
+        Refuse(Measure(connection, request), LimitOf(connection, request));
 
     public static CallFailure Refuse(long bytes, int most) => new(
         string.Create(

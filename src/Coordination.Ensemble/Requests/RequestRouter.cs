@@ -155,7 +155,7 @@ internal static class RequestRouter
         if (typeof(T) == typeof(GetChildrenRequest))
         {
             GetChildrenRequest list =
-                (GetChildrenRequest)(object)request with { MostAnswerBytes = connection.MostWaitingBytes };
+                (GetChildrenRequest)(object)request with { MostAnswerBytes = connection.MostAnswerBytes };
             return Read<GetChildrenRequest, GetChildrenResponse>(
                 connection, list, list.Path, WatchKinds.Child, list.Watch, out body);
         }
@@ -180,8 +180,8 @@ internal static class RequestRouter
 
         if (typeof(T) == typeof(MultiReadRequest))
         {
-            MultiReadRequest several =
-                (MultiReadRequest)(object)request with { MostAnswerBytes = connection.MostWaitingBytes };
+            var several = (MultiReadRequest)(object)request;
+            several = several with { MostAnswerBytes = LongAnswer.LimitOf(connection, several) };
             body = null;
             return connection.State.Rules.AllowsOperations(several.Operations, connection.Caller)
                 ? Read<MultiReadRequest, MultiResponse>(connection, several, ZPath.Root, out body)
@@ -195,9 +195,9 @@ internal static class RequestRouter
     {
         ErrorCode code = Read<GetEphemeralsRequest, GetEphemeralsResponse>(connection, own, own.Prefix, out body);
         long bytes = ResponseSize.Of(body);
-        if (bytes <= connection.MostWaitingBytes)
+        if (bytes <= connection.MostAnswerBytes)
             return code;
-        body = LongAnswer.Refuse(bytes, connection.MostWaitingBytes);
+        body = LongAnswer.Refuse(bytes, connection.MostAnswerBytes);
         return ErrorCode.MarshallingError;
     }
 

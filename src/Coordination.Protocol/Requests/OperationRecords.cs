@@ -1,3 +1,4 @@
+using Coordination.Internal;
 using Coordination.Requests;
 
 namespace Coordination.Protocol;
@@ -8,6 +9,9 @@ namespace Coordination.Protocol;
 /// </summary>
 internal static class OperationRecords
 {
+    /// <summary>Ends <see cref="DivisibleReads"/> in our dialect. An older server ignores the code.</summary>
+    private static MultiHeaderRecord DivisibleEnd => MultiHeaderRecord.End with { Code = 1 };
+
     public static void Write(JuteWriter writer, IReadOnlyList<IRequest> operations, WireDialect dialect)
     {
         for (int i = 0; i < operations.Count; i++)
@@ -17,7 +21,8 @@ internal static class OperationRecords
             RequestBody.Write(writer, type, operations[i], dialect);
         }
 
-        MultiHeaderRecord.End.Write(writer);
+        bool isDivisible = operations is DivisibleReads && dialect == WireDialect.Coordination;
+        (isDivisible ? DivisibleEnd : MultiHeaderRecord.End).Write(writer);
     }
 
     public static IReadOnlyList<IRequest> Read(
@@ -28,7 +33,10 @@ internal static class OperationRecords
         {
             MultiHeaderRecord header = MultiHeaderRecord.Read(ref reader);
             if (header.IsEnd || reader.Fault != DecodeFault.None)
-                return operations;
+            {
+                bool isDivisible = header == DivisibleEnd && dialect == WireDialect.Coordination;
+                return isDivisible ? new DivisibleReads(operations) : operations;
+            }
 
             JuteReader start = reader;
             IRequest? operation = multi == OpCode.Multi

@@ -1,6 +1,7 @@
 using Coordination.Internal;
 using Coordination.Recipes.Internal;
 using Coordination.Recipes.WaitingLine;
+using Coordination.Requests;
 
 namespace Coordination.Recipes.Caching;
 
@@ -115,8 +116,9 @@ internal sealed class CacheReads(
             return new CacheBatch.Answer(batch, await _parts.ReadAsync(batch.Requests, stop).ConfigureAwait(false));
         try
         {
+            IReadOnlyList<IRequest> reads = DivisibleReads.Of(batch.Requests);
             return new CacheBatch.Answer(
-                batch, await client.ReadManyAsync(batch.Requests, options: null, stop).ConfigureAwait(false));
+                batch, await client.ReadManyAsync(reads, options: null, stop).ConfigureAwait(false));
         }
         catch (Exception error) when (PartedReads.MayBeTooLong(error))
         {

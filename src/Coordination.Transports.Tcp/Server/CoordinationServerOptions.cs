@@ -49,9 +49,15 @@ public sealed class CoordinationServerOptions
     /// The most bytes that are kept for one client, from <see cref="HighWaterBytes"/>; 16 MiB by default. The limit
     /// holds separately for requests, answers and events. If requests or answers reach it, the server stops reading
     /// from the connection. If events exceed it, the connection is cut off. A client of this library then reconnects,
-    /// and has its watches replayed. A longer list is refused with <see cref="ErrorCode.MarshallingError"/>.
+    /// and has its watches replayed. One answer may be longer: see <see cref="MaxAnswerBytes"/>.
     /// </summary>
     public int MaxBufferedBytes { get; set; } = 16 * 1024 * 1024;
+
+    /// <summary>
+    /// The most bytes of one list of znodes or one multi-read, from 1 KiB to 512 MiB; 64 MiB by default. A longer one
+    /// is refused with <see cref="ErrorCode.MarshallingError"/>. A character of a name counts as one byte.
+    /// </summary>
+    public int MaxAnswerBytes { get; set; } = 64 * 1024 * 1024;
 
     /// <summary>
     /// The most bytes in the buffers of all connections together, from 1; 1 GiB by default. Unanswered requests count,

@@ -29,6 +29,7 @@ public sealed class CoordinationServerOptionsValidator : IValidateOptions<Coordi
             options.HighWaterBytes,
             int.MaxValue,
             "bytes");
+        Check(faults, nameof(options.MaxAnswerBytes), options.MaxAnswerBytes, 1_024, 512 << 20, "bytes");
         Check(faults, nameof(options.MaxTotalBufferedBytes), options.MaxTotalBufferedBytes, 1, long.MaxValue, "bytes");
         Check(faults, nameof(options.HandshakeTimeout), options.HandshakeTimeout, LeastTimeout, MostTimeout);
         TimeSpan interval = options.SnapshotCommandInterval;

@@ -31,8 +31,8 @@ internal static class FrameLimits
     {
         if (options.SetMaxFrameBytes < ensemble.SetDataBytes)
             yield return (nameof(options.MaxFrameBytes), options.MaxFrameBytes);
-        if (options.MaxBufferedBytes < ensemble.SetDataBytes)
-            yield return (nameof(options.MaxBufferedBytes), options.MaxBufferedBytes);
+        if (options.MaxAnswerBytes < ensemble.SetDataBytes)
+            yield return (nameof(options.MaxAnswerBytes), options.MaxAnswerBytes);
     }
 
     // ZooKeeper's limit, in which data and path share the frame, unless the ensemble takes more than that.

@@ -9,6 +9,8 @@ internal sealed class PeerLines(TimeProvider time)
 
     public RareLine Failed { get; } = new(time, RareLine.Usual);
 
+    public RareLine LongAnswer { get; } = new(time, RareLine.Usual);
+
     public RareLine MalformedFrame { get; } = new(time, RareLine.Usual);
 
     public RareLine Refused { get; } = new(time, RareLine.Usual);

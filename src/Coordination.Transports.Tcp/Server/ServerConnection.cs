@@ -76,6 +76,8 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
 
     public int MostWaitingBytes => Options.MaxBufferedBytes;
 
+    public int MostAnswerBytes => Options.MaxAnswerBytes;
+
     // While it is closing, it drops what it gets, so there is always room.
     public bool IsFull => !_isClosing && _sends.WaitingBytes >= Options.HighWaterBytes;
 

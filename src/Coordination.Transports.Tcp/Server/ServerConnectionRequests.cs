@@ -13,7 +13,7 @@ namespace Coordination.Transports.Tcp.Server;
 /// request that the server answers itself waits its turn here too: clients expect answers in the order of their
 /// requests. Guarded by the gate of the connection's <see cref="SendBuffer"/>.
 /// </summary>
-internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationServer server)
+internal sealed partial class ServerConnectionRequests(SendBuffer sends, CoordinationServer server)
 {
     // Null until a request has to wait for its answer.
     private Queue<PendingAnswer>? _pending;
@@ -222,6 +222,10 @@ internal sealed class ServerConnectionRequests(SendBuffer sends, CoordinationSer
             ErrorCode code = failure.IsRefusal ? answer.Code : ErrorCode.MarshallingError;
             bytes = ErrorReason.Replace(
                 sends.Writer, start, new ReplyHeader(xid, answer.Zxid, code), failure.Reason);
+        }
+        else if (failure is { IsRefusal: false } && server.Lines.LongAnswer.IsDue(out long omitted))
+        {
+            Log.LongAnswer(server.Logger, wireOp, failure.Reason, omitted); // This client gets only the code.
         }
 
         return sizeof(int) + bytes;

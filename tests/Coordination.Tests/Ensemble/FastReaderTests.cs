@@ -34,6 +34,8 @@ public sealed class FastReaderTests
 
         public int MostWaitingBytes => 1 << 20;
 
+        public int MostAnswerBytes => MostWaitingBytes;
+
         public bool IsFull { get; private set; }
 
         public int OnAnswers(ReadOnlySpan<OutboundItem> items)

@@ -236,14 +236,15 @@ public sealed class ServerFlagsTests
         DirectoryInfo folder = WriteCertificate(out string certificate, out string key);
         ServerFlags flags = Parse(
             "--tls-port", "0", "--tls-cert", certificate, "--tls-key", key, "--tls-ca", certificate,
-            "--tls-client-auth", "need", "--sasl-user", "a=p", "--four-letter-words", "dump", "--max-frame", "5000");
+            "--tls-client-auth", "need", "--sasl-user", "a=p", "--four-letter-words", "dump", "--max-frame", "5000",
+            "--max-answer", "6000");
         folder.Delete(recursive: true);
 
         Assert.Equal(ClientCertificateMode.Need, flags.TlsServer?.Tls?.ClientCertificates);
         Assert.Equal("CN=server", flags.TlsServer?.Tls?.Certificate().Subject);
         Assert.Equal("p", flags.TlsServer?.SaslUsers["a"]);
         Assert.Equal(["dump"], flags.TlsServer?.FourLetterWords);
-        Assert.Equal(5_000, flags.TlsServer?.MaxFrameBytes);
+        Assert.Equal((5_000, 6_000), (flags.TlsServer?.MaxFrameBytes, flags.TlsServer?.MaxAnswerBytes));
     }
 
     [Fact]
@@ -288,6 +289,7 @@ public sealed class ServerFlagsTests
     [InlineData("--container-check-ms", "0")]
     [InlineData("--max-connections", "-1")]
     [InlineData("--max-frame", "1023")]
+    [InlineData("--max-answer", "1023")]
     [InlineData("--four-letter-words", "nope")]
     [InlineData("--super-digest", "nobody")]
     [InlineData("--sasl-user", "nobody")]

@@ -46,7 +46,7 @@ public sealed class SlowReaderTests
     [Fact]
     public async Task A_multi_read_whose_answer_is_longer_than_may_wait_is_refused_and_the_connection_kept()
     {
-        await using TcpWorld world = TcpWorld.Start(o => o.MaxBufferedBytes = 10 * Large);
+        await using TcpWorld world = TcpWorld.Start(o => o.MaxAnswerBytes = 10 * Large);
         await using RawClient client = await RawClient.OpenAsync(world.Server.EndPoint);
         await client.RequestAsync(1, new CreateRequest("/n", new byte[Large], Acl.Open, CreateMode.Persistent));
         await client.ReadHeaderAsync();
@@ -63,7 +63,7 @@ public sealed class SlowReaderTests
     [Fact]
     public async Task A_list_that_is_longer_than_may_wait_is_refused_with_its_size_and_the_limit()
     {
-        await using TcpWorld world = TcpWorld.Start(o => o.MaxBufferedBytes = 300_000);
+        await using TcpWorld world = TcpWorld.Start(o => o.MaxAnswerBytes = 300_000);
         await using CoordinationClient client = await world.ConnectAsync();
         await client.CreateAsync("/p");
         for (char name = 'a'; name < 'k'; name++)

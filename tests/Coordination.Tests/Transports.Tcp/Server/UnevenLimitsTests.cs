@@ -27,7 +27,7 @@ public sealed class UnevenLimitsTests
         using var log = new RecordingLogger();
 
         await using TcpWorld world = TcpWorld.Start(
-            o => (o.LoggerFactory, o.MaxFrameBytes, o.MaxBufferedBytes) = (log, 2_000_000, 2_999_999),
+            o => (o.LoggerFactory, o.MaxFrameBytes, o.MaxAnswerBytes) = (log, 2_000_000, 2_999_999),
             o => (o.LoggerFactory, o.Limits.DataBytes, o.Limits.Undelivered, o.Limits.Outstanding) =
                 (log, 3_000_000, 1_000, 1_001));
 
@@ -35,7 +35,7 @@ public sealed class UnevenLimitsTests
             [
                 "Undelivered is 1000, but Outstanding is 1001",
                 "MaxFrameBytes is 2000000 bytes, but the ensemble's DataBytes is 3000000",
-                "MaxBufferedBytes is 2999999 bytes, but the ensemble's DataBytes is 3000000",
+                "MaxAnswerBytes is 2999999 bytes, but the ensemble's DataBytes is 3000000",
             ],
             log.Lines.Where(line => line.Level == LogLevel.Warning).Select(line => line.Text.Split('.')[0]));
     }

@@ -1,0 +1,80 @@
+using Coordination.Internal;
+using Coordination.Recipes.Caching;
+using Coordination.Requests;
+using Coordination.Tests.Ensemble;
+
+namespace Coordination.Tests.Transports.Tcp.Server;
+
+/// <summary>One answer may be longer than the answers that wait for a client together, as on ZooKeeper.</summary>
+public sealed class LongAnswerTests
+{
+    [Fact]
+    public async Task A_list_of_20_MB_is_answered_by_default()
+    {
+        await using TcpWorld world = TcpWorld.Start();
+        await using CoordinationClient client = await world.ConnectAsync();
+        await CreateChildrenAsync(client, count: 400);
+        await using RawClient other = await RawClient.OpenAsync(world.Server.EndPoint);
+
+        await other.RequestAsync(1, new GetChildrenRequest("/p"));
+
+        Assert.Equal(ErrorCode.Ok, (await other.ReadHeaderAsync()).Code);
+        Assert.Equal(400, (await client.GetChildrenAsync("/p")).Names.Count);
+        Assert.Equal(400, (await client.GetEphemeralsAsync("/p")).Count);
+        Assert.Equal(2, world.Server.Counters.Handshakes);
+    }
+
+    [Fact]
+    public async Task A_multi_read_of_20_MB_is_answered_unless_its_caller_can_divide_it()
+    {
+        await using TcpWorld world = TcpWorld.Start();
+        await using CoordinationClient client = await world.ConnectAsync();
+        await client.CreateAsync("/n", new byte[1_000_000]);
+        IRequest[] reads = [.. Enumerable.Repeat<IRequest>(new GetDataRequest("/n"), 20)];
+        var parts = new PartedReads(client);
+
+        Assert.Equal(20, (await client.ReadManyAsync(reads)).Count);
+        Assert.Equal(20, (await parts.ReadAsync(reads, TestContext.Current.CancellationToken)).Count);
+
+        Assert.True(parts.AreParted);
+        Assert.Equal(1, world.Server.Counters.Handshakes);
+    }
+
+    [Fact]
+    public async Task A_cache_is_filled_although_one_list_is_longer_than_may_wait()
+    {
+        await using TcpWorld world = TcpWorld.Start(o => o.MaxBufferedBytes = 300_000);
+        await using CoordinationClient client = await world.ConnectAsync();
+        await CreateChildrenAsync(client, count: 7);
+
+        await using ZnodeCache cache =
+            await client.CacheAsync("/p", cancellationToken: TestContext.Current.CancellationToken);
+
+        Assert.Equal(1 + 7, cache.Current.Count);
+    }
+
+    [Fact]
+    public async Task The_log_tells_why_the_list_of_a_third_party_client_is_refused()
+    {
+        var warned = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var log = new RecordingLogger { Told = id => _ = id == 4016 && warned.TrySetResult() };
+        await using TcpWorld world = TcpWorld.Start(o => (o.MaxAnswerBytes, o.LoggerFactory) = (100_000, log));
+        await using CoordinationClient client = await world.ConnectAsync();
+        await CreateChildrenAsync(client, count: 2);
+        await using RawClient other = await RawClient.OpenAsync(world.Server.EndPoint);
+
+        await other.RequestAsync(1, new GetChildrenRequest("/p"));
+
+        Assert.Equal(ErrorCode.MarshallingError, (await other.ReadHeaderAsync()).Code);
+        await warned.Task.WaitAsync(TestContext.Current.CancellationToken);
+        string warning = Assert.Single(log.Lines, static line => line.Id == 4016).Text;
+        Assert.Contains("100,098 bytes long and at most 100,000", warning, StringComparison.Ordinal);
+    }
+
+    private static async Task CreateChildrenAsync(CoordinationClient client, int count)
+    {
+        await client.CreateAsync("/p");
+        for (int i = 0; i < count; i++)
+            await client.CreateAsync($"/p/{i}{new string('x', 50_000)}", mode: CreateMode.Ephemeral);
+    }
+}

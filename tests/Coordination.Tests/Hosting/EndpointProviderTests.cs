@@ -186,7 +186,7 @@ public sealed class EndpointProviderTests : IAsyncDisposable
             Register(i);
         IHost host = Build(c => c.UseTransport(_ => link), world.Clock);
         IServiceEndpointProvider provider = ProviderOf(host);
-        Pass(seconds: 1);
+        Pass(world, seconds: 1);
 
         link.Partition();
         world.Finish(owner.DisposeAsync());
@@ -194,10 +194,10 @@ public sealed class EndpointProviderTests : IAsyncDisposable
         world.Finish(owner.DeleteAsync("/services/orders", cancellationToken: Stop));
         if (!isNameGone)
             world.Finish(owner.CreateAsync("/services/orders", cancellationToken: Stop));
-        Pass(seconds: 60);
+        Pass(world, seconds: 60);
         link.Heal();
         while (host.Services.GetRequiredService<ICoordinationClient>().State != ConnectionState.Connected)
-            Pass(seconds: 1);
+            Pass(world, seconds: 1);
         Assert.Equal(3, Look().Endpoints.Count);
 
         (ServiceRegistration first, ServiceRegistration second) = (Register(1), Register(2));
@@ -205,16 +205,16 @@ public sealed class EndpointProviderTests : IAsyncDisposable
         world.Finish(first.DrainAsync(Stop));
         Assert.Equal(2, Look().Endpoints.Count);
         world.Finish(second.DisposeAsync());
-        Pass(seconds: 4);
+        Pass(world, seconds: 4);
         Found last = Look();
         Assert.Equal("10.0.0.3:80", Assert.Single(last.Endpoints).EndPoint.ToString());
 
-        Pass(seconds: 3);
+        Pass(world, seconds: 3);
         Assert.True(last.ChangeToken?.HasChanged);
         Assert.Empty(Look().Endpoints);
         world.Finish(provider.DisposeAsync());
         ValueTask ending = ((IAsyncDisposable)host).DisposeAsync();
-        Pass(seconds: 1);
+        Pass(world, seconds: 1);
         world.Finish(ending);
 
         ServiceRegistration Register(int number) => world.Finish(owner.Services().RegisterAsync(
@@ -223,20 +223,20 @@ public sealed class EndpointProviderTests : IAsyncDisposable
         Found Look()
         {
             // Messages take time on this link.
-            Pass(seconds: 0.5);
+            Pass(world, seconds: 0.5);
             var found = new Found();
             ValueTask populating = provider.PopulateAsync(found, Stop);
-            Pass(seconds: 0.5);
+            Pass(world, seconds: 0.5);
             world.Finish(populating);
             return found;
         }
+    }
 
-        void Pass(double seconds)
-        {
-            Stop.ThrowIfCancellationRequested();
-            for (int step = 0; step < 50 * seconds; step++)
-                world.Clock.PassMs(20);
-        }
+    private static void Pass(InMemoryClient world, double seconds)
+    {
+        Stop.ThrowIfCancellationRequested();
+        for (int step = 0; step < 50 * seconds; step++)
+            world.Clock.PassMs(20);
     }
 
     private static async Task<ServiceRegistration> RegisterAsync(

@@ -37,7 +37,7 @@ internal static class Help
           --max-connections N                connections in all, 0 for no limit                       (10000)
           --max-connections-per-address N    connections from one address, 0 for no limit             (60)
           --max-frame BYTES                  longest request, jute.maxbuffer; 8 MiB of data at most   (1048575)
-          --max-answer BYTES                 longest list of znodes, or multi-read                    (67108864)
+          --max-answer BYTES                 longest list or multi-read; less with little memory      (67108864)
           --read-only                        a replica without quorum lets clients read that accept it
           --tls-port P                       a second port for clients, which speaks TLS; needs the next two
           --tls-cert PEM, --tls-key PEM      the server's certificate and key

@@ -6,8 +6,7 @@ using Coordination.Requests;
 namespace Coordination.Ensemble.Requests;
 
 /// <summary>
-/// Measures answers before they are made, and replaces one that is too long to wait for its client. The error names the
-/// size and the limit.
+/// Measures answers before they are made, and replaces one that is too long. The error names the size and the limit.
 /// </summary>
 internal static class LongAnswer
 {
@@ -36,7 +35,7 @@ internal static class LongAnswer
     public static CallFailure Refuse(long bytes, int most) => new(
         string.Create(
             CultureInfo.InvariantCulture,
-            $"the answer is {bytes:N0} bytes long and at most {most:N0} may wait for this client"),
+            $"the answer is {bytes:N0} bytes long and at most {most:N0} are allowed for one answer"),
         WasSent: true);
 
     private static long Measure(EnsembleConnection connection, IRequest request) => connection.State.Tree.Measure(

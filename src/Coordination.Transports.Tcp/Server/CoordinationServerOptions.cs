@@ -54,17 +54,19 @@ public sealed class CoordinationServerOptions
     public int MaxBufferedBytes { get; set; } = 16 * 1024 * 1024;
 
     /// <summary>
-    /// The most bytes of one list of znodes or one multi-read, from 1 KiB to 512 MiB; 64 MiB by default. A longer one
-    /// is refused with <see cref="ErrorCode.MarshallingError"/>. A character of a name counts as one byte.
+    /// The most bytes of one list of znodes or one multi-read, from 1 KiB to 512 MiB. The default is an eighth of the
+    /// memory that the process may use, and at most 64 MiB. A longer answer is refused with
+    /// <see cref="ErrorCode.MarshallingError"/>. A character of a name counts as one byte.
     /// </summary>
-    public int MaxAnswerBytes { get; set; } = 64 * 1024 * 1024;
+    public int MaxAnswerBytes { get; set; } = (int)Math.Min(UsableMemoryBytes / 8, 64 << 20);
 
     /// <summary>
-    /// The most bytes in the buffers of all connections together, from 1; 1 GiB by default. Unanswered requests count,
-    /// and answers that are being sent, except for 128 KiB of each connection. If the others have used up the limit, a
-    /// connection that needs more is closed. Its session stays.
+    /// The most bytes in the buffers of all connections together, from 1. The default is a quarter of the memory that
+    /// the process may use, and at most 1 GiB. Unanswered requests count, and answers that are being sent, except for
+    /// 128 KiB of each connection. If the others have used up the limit, a connection that needs more is closed. Its
+    /// session stays.
     /// </summary>
-    public long MaxTotalBufferedBytes { get; set; } = 1L << 30;
+    public long MaxTotalBufferedBytes { get; set; } = Math.Min(UsableMemoryBytes / 4, 1L << 30);
 
     /// <summary>
     /// How long a client may take to ask for a session, or to disconnect when it was told to, from 100 ms to 10 min; 10
@@ -125,4 +127,7 @@ public sealed class CoordinationServerOptions
 
     /// <summary>The log. By default warnings and errors go to <see cref="System.Diagnostics.Trace"/>.</summary>
     public ILoggerFactory LoggerFactory { get; set; } = TraceLoggerFactory.Instance;
+
+    // In a container, this follows from the container's limit.
+    private static long UsableMemoryBytes => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 }

@@ -328,6 +328,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         if (_server.Lines.BuffersFull.IsDue(out long omitted))
             Log.BuffersFull(_server.Logger, Peer, Options.MaxTotalBufferedBytes, omitted);
         Abort();
+        _sends.DropWaiting(); // Many other connections may be served before the loop of this one ends.
     }
 
     private long Now() => Options.TimeProvider.GetTimestamp();

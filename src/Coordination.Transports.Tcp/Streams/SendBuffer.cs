@@ -91,6 +91,9 @@ internal sealed class SendBuffer
         }
     }
 
+    /// <summary>Drops the frames that no send has taken; inside <see cref="Gate"/>.</summary>
+    public void DropWaiting() => _filling?.Clear();
+
     /// <summary>Nothing more will be written: the owner is told when all has left.</summary>
     public void Complete()
     {

@@ -84,6 +84,19 @@ internal sealed class RawClient : IAsyncDisposable
         return frame;
     }
 
+    /// <summary>Takes one byte, or waits for the end.</summary>
+    public async Task WaitForByteOrEndAsync()
+    {
+        try
+        {
+            await _stream.ReadAtLeastAsync(new byte[1], 1, throwOnEndOfStream: false);
+        }
+        catch (IOException)
+        {
+            // A reset is an end too.
+        }
+    }
+
     /// <summary>Everything up to the end, as text.</summary>
     public async Task<string> ReadToEndAsync()
     {

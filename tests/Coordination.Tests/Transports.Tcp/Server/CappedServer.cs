@@ -9,6 +9,7 @@ namespace Coordination.Tests.Transports.Tcp.Server;
 public sealed class CappedServer : IAsyncLifetime
 {
     private const string Cap = "DOTNET_GCHeapHardLimit=0x8000000"; // 128 MiB, in hexadecimal as .NET wants it.
+    private const string Cores = "DOTNET_PROCESSOR_COUNT=2"; // Each thread makes an answer before that is counted.
 
     private Process? _process;
     private Task<string> _errors = Task.FromResult("");
@@ -17,8 +18,8 @@ public sealed class CappedServer : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _process = SampleRun.StartInForeground(
-            "Server", Cap, "--client-port", "0", "--max-connections-per-address", "0");
+        _process = SampleRun.StartBy(
+            "env", [Cap, Cores], "Server", "--client-port", "0", "--max-connections-per-address", "0");
         _errors = _process.StandardError.ReadToEndAsync();
         string ready = await _process.StandardOutput.ReadLineAsync() ?? "";
         EndPoint = IPEndPoint.Parse(ready["ready ".Length..]);

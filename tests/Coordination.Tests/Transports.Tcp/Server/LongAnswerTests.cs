@@ -1,6 +1,8 @@
+using System.Collections.Concurrent;
 using Coordination.Internal;
 using Coordination.Recipes.Caching;
 using Coordination.Requests;
+using Coordination.Tests.Client.Scripted;
 using Coordination.Tests.Ensemble;
 
 namespace Coordination.Tests.Transports.Tcp.Server;
@@ -8,6 +10,8 @@ namespace Coordination.Tests.Transports.Tcp.Server;
 /// <summary>One answer may be longer than the answers that wait for a client together, as on ZooKeeper.</summary>
 public sealed class LongAnswerTests
 {
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
     [Fact]
     public async Task A_list_of_20_MB_is_answered_by_default()
     {
@@ -34,7 +38,7 @@ public sealed class LongAnswerTests
         var parts = new PartedReads(client);
 
         Assert.Equal(20, (await client.ReadManyAsync(reads)).Count);
-        Assert.Equal(20, (await parts.ReadAsync(reads, TestContext.Current.CancellationToken)).Count);
+        Assert.Equal(20, (await parts.ReadAsync(reads, Stop)).Count);
 
         Assert.True(parts.AreParted);
         Assert.Equal(1, world.Server.Counters.Handshakes);
@@ -47,10 +51,33 @@ public sealed class LongAnswerTests
         await using CoordinationClient client = await world.ConnectAsync();
         await CreateChildrenAsync(client, count: 7);
 
-        await using ZnodeCache cache =
-            await client.CacheAsync("/p", cancellationToken: TestContext.Current.CancellationToken);
+        await using ZnodeCache cache = await client.CacheAsync("/p", cancellationToken: Stop);
 
         Assert.Equal(1 + 7, cache.Current.Count);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task Caches_and_streams_say_that_they_can_divide_their_reads(bool isCache)
+    {
+        await using TcpWorld world = TcpWorld.Start();
+        var sent = new ConcurrentQueue<IRequest>();
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+            new ObstructedTransport(world.Transport()) { Holds = request => { sent.Enqueue(request); return false; } });
+        await CreateChildrenAsync(client, count: 3);
+
+        if (isCache)
+        {
+            await (await client.CacheAsync("/p", cancellationToken: Stop)).DisposeAsync();
+        }
+        else
+        {
+            await client.WatchAsync("/p", new() { Recursive = true, IncludeExisting = true }, Stop)
+                .FirstAsync(static change => change.Type == WatchEventType.Synced, Stop);
+        }
+
+        MultiReadRequest[] several = [.. sent.OfType<MultiReadRequest>().Where(read => read.Operations.Count > 1)];
+        Assert.NotEmpty(several);
+        Assert.All(several, static read => Assert.IsType<DivisibleReads>(read.Operations));
     }
 
     [Fact]
@@ -66,7 +93,7 @@ public sealed class LongAnswerTests
         await other.RequestAsync(1, new GetChildrenRequest("/p"));
 
         Assert.Equal(ErrorCode.MarshallingError, (await other.ReadHeaderAsync()).Code);
-        await warned.Task.WaitAsync(TestContext.Current.CancellationToken);
+        await warned.Task.WaitAsync(Stop);
         string warning = Assert.Single(log.Lines, static line => line.Id == 4016).Text;
         Assert.Contains("100,098 bytes long and at most 100,000", warning, StringComparison.Ordinal);
     }

@@ -37,6 +37,22 @@ public sealed class MemoryCapTests : IAsyncLifetime
         await _server.AssertServesAsync();
     }
 
+    [Theory, InlineData(8), InlineData(40)]
+    public async Task Clients_whose_answers_together_are_larger_than_the_memory(int megabytes)
+    {
+        var reads = new MultiReadRequest([.. Enumerable.Repeat<IRequest>(new GetDataRequest("/large"), megabytes)]);
+        List<RawClient> clients = [.. await OpenAsync(), .. await OpenAsync(), .. await OpenAsync()];
+        foreach (RawClient client in clients)
+            await client.RequestAsync(1, reads);
+        foreach (RawClient client in clients)
+            await client.WaitForByteOrEndAsync();
+
+        await using RawClient modest = await RawClient.OpenAsync(_server.EndPoint);
+        await modest.RequestAsync(1, new ExistsRequest("/large"));
+        Assert.Equal(ErrorCode.Ok, (await modest.ReadHeaderAsync()).Code);
+        await CloseAsync(clients);
+    }
+
     [Fact]
     public async Task Clients_that_ask_for_lists_of_the_longest_names()
     {

@@ -44,7 +44,7 @@ public sealed class SlowReaderTests
     }
 
     [Fact]
-    public async Task A_multi_read_whose_answer_is_longer_than_may_wait_is_refused_and_the_connection_kept()
+    public async Task A_multi_read_whose_answer_is_too_long_is_refused_and_the_connection_kept()
     {
         await using TcpWorld world = TcpWorld.Start(o => o.MaxAnswerBytes = 10 * Large);
         await using RawClient client = await RawClient.OpenAsync(world.Server.EndPoint);
@@ -61,7 +61,7 @@ public sealed class SlowReaderTests
     }
 
     [Fact]
-    public async Task A_list_that_is_longer_than_may_wait_is_refused_with_its_size_and_the_limit()
+    public async Task A_list_that_is_too_long_is_refused_with_its_size_and_the_limit()
     {
         await using TcpWorld world = TcpWorld.Start(o => o.MaxAnswerBytes = 300_000);
         await using CoordinationClient client = await world.ConnectAsync();

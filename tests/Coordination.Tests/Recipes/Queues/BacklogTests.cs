@@ -97,6 +97,18 @@ public sealed class BacklogTests
     }
 
     [Fact]
+    public void An_item_that_another_worker_retries_is_the_next_under_its_new_name()
+    {
+        QueueItem held = _world.Finish(_other.Queue(Path).TakeAsync());
+        Assert.Equal(2, Work());
+
+        _world.Finish(held.RetryAfterAsync(TimeSpan.FromMilliseconds(100)));
+        _world.Clock.PassMs(100);
+
+        Assert.Equal(1, Work());
+    }
+
+    [Fact]
     public void A_slow_worker_that_stands_in_line_is_not_passed()
     {
         ZPath slow = _world.Finish(_other.CreateAsync(Path / TakeRule.Label, default, CreateMode.EphemeralSequential));

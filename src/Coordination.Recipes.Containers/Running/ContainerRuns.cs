@@ -203,13 +203,13 @@ public sealed class ContainerRuns
         _ => $"its state is {seen}",
     };
 
-    /// <summary>Follows one container and the runner of its host. Other containers are listed, but not read.</summary>
+    /// <summary>Follows one container and the runner of its host. It neither lists nor reads the others.</summary>
     private IAsyncEnumerable<ContainerRunView> WatchOneAsync(
         string host, string name, CancellationToken cancellationToken)
     {
         (ZPath root, ZPath requests, ZPath reports) = (_paths.Host(host), _paths.Requests(host), _paths.Reports(host));
         HashSet<ZPath> needed = [root, _paths.Runner(host), requests, requests / name, reports, reports / name];
-        return WatchAsync(root, new CacheOptions { Filter = needed.Contains }, cancellationToken);
+        return WatchAsync(root, CacheOptions.Only(needed), cancellationToken);
     }
 
     private async IAsyncEnumerable<ContainerRunView> WatchAsync(

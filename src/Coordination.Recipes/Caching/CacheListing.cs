@@ -48,7 +48,7 @@ internal sealed class CacheListing(CacheRange range, Zxid anchor)
     public void Add(ZNode znode)
     {
         if (znode.Stat.NumChildren > 0 && range.Lists(znode.Path))
-            _unlisted.Enqueue(znode.Path);
+            FindChildren(znode.Path);
         if (znode.Stat.Mzxid > Anchor || !range.Holds(znode.Path))
             return;
         Found.Add(znode);
@@ -64,5 +64,18 @@ internal sealed class CacheListing(CacheRange range, Zxid anchor)
             if (range.Holds(child))
                 _unread.Enqueue(child);
         }
+    }
+
+    private void FindChildren(ZPath parent)
+    {
+        if (range.KnownPaths is not { } known)
+        {
+            _unlisted.Enqueue(parent);
+            return;
+        }
+
+        // A child that does not exist counts like one that was listed and then deleted.
+        foreach (ZPath child in known.Where(path => path != range.Root && path.Parent == parent).Order())
+            _unread.Enqueue(child);
     }
 }

@@ -41,6 +41,16 @@ public sealed class CacheOptions
     /// client's log.</summary>
     public ILoggerFactory? LoggerFactory { get; set; }
 
+    /// <summary>
+    /// All paths that <see cref="Filter"/> accepts, if they are few and known; else null. The cache then reads them by
+    /// name and lists no children.
+    /// </summary>
+    internal IReadOnlySet<ZPath>? KnownPaths { get; private init; }
+
+    /// <summary>Returns the options for a cache of these znodes alone. Include their parents, up to its root.</summary>
+    internal static CacheOptions Only(IReadOnlySet<ZPath> paths) =>
+        new() { Filter = paths.Contains, KnownPaths = paths };
+
     internal void Validate()
     {
         if (!Enum.IsDefined(Scope))

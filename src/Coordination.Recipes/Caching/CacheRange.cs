@@ -5,6 +5,9 @@ internal sealed class CacheRange(ZPath root, CacheScope scope, Func<ZPath, bool>
 {
     public ZPath Root { get; } = root;
 
+    /// <inheritdoc cref="CacheOptions.KnownPaths" />
+    public IReadOnlySet<ZPath>? KnownPaths { get; init; }
+
     /// <summary>Whether the cache needs more than the root.</summary>
     public bool IsRecursive => scope != CacheScope.Znode;
 

@@ -58,7 +58,7 @@ public sealed partial class ZnodeCache : IAsyncDisposable
         _logger = LoopLogger.Of<ZnodeCache>(client, options.LoggerFactory);
         _first = new Completion<bool>(WorkScheduler.For(client.TimeProvider));
         _newest = new NewestValue<CacheSnapshot>(client.TimeProvider);
-        _range = new CacheRange(path, options.Scope, options.Filter);
+        _range = new CacheRange(path, options.Scope, options.Filter) { KnownPaths = options.KnownPaths };
         _fold = new CacheFold(_range, options.KeepsData);
     }
 

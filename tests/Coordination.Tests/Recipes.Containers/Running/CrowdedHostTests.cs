@@ -10,6 +10,25 @@ public sealed class CrowdedHostTests
     private readonly InMemoryClient _world = new();
 
     [Fact]
+    public void Waits_for_many_containers_list_no_names()
+    {
+        var counts = new CountingTransport(_world.Ensemble.Transport);
+        ContainerRuns runs = _world.ConnectOver(counts).ContainerRuns();
+        string[] names = [.. Enumerable.Range(0, 50).Select(static i => $"web-{i}")];
+        foreach (string name in names)
+            _world.Finish(runs.RequestAsync("h", RunnerWorld.Request(name)));
+
+        Task<ContainerRun?>[] waits = [.. names.Select(name => runs.WaitUntilSettledAsync("h", name).AsTask())];
+        _world.Clock.RunPosted();
+        Assert.DoesNotContain(waits, static wait => wait.IsCompleted);
+        foreach (string name in names)
+            _world.Finish(runs.RemoveAsync("h", name));
+
+        Assert.All(waits, wait => Assert.Null(_world.Finish(new ValueTask<ContainerRun?>(wait))));
+        Assert.Equal(0, counts.ListedNames);
+    }
+
+    [Fact]
     public void Waits_for_a_container_read_no_other_one()
     {
         var server = new ObstructedTransport(_world.Ensemble.Transport);

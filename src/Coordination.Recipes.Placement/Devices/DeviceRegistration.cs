@@ -50,7 +50,7 @@ public sealed class DeviceRegistration : IAsyncDisposable
         var registration = new DeviceRegistration(client, paths, device, onDispose);
         registration._up = await PresentZnode.StartAsync(
             client, paths.UpOf(device.Id), default,
-            new PresentZnode.Terms { Yields = true, Accompany = registration.WriteRecordAsync }, logger,
+            new PresenceTerms { Yields = true, Accompany = registration.WriteRecordAsync }, logger,
             cancellationToken).ConfigureAwait(false);
         return registration;
     }

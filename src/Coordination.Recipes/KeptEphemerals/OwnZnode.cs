@@ -9,7 +9,7 @@ namespace Coordination.Recipes.KeptEphemerals;
 /// Creates, recognises and deletes the znode of one <see cref="PresentZnode"/>. The answer to a creation may be lost,
 /// so a znode that is found may be its own all the same.
 /// </summary>
-internal sealed class OwnZnode(ICoordinationClient client, ZPath path, PresentZnode.Terms terms)
+internal sealed class OwnZnode(ICoordinationClient client, ZPath path, PresenceTerms terms)
 {
     // A znode that replaces another one begins with a greater version, so that a guard which has seen the earlier znode
     // refuses this one. Each write raises the version by one. From this version on the next znode begins at 0 again:

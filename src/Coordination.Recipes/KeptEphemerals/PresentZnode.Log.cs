@@ -11,20 +11,8 @@ internal sealed partial class PresentZnode
             "{Path} could not be read or created again. The next attempt follows in {DelayMs} ms. {Reason}")]
         public static partial void Refused(ILogger logger, ZPath path, double delayMs, string reason);
 
-        [LoggerMessage(EventIds.PresenceUnchanged, LogLevel.Warning,
-            "The update of {Path} was refused; its previous data stays. {Reason}")]
-        public static partial void Unchanged(ILogger logger, ZPath path, string reason);
-
         [LoggerMessage(EventIds.PresenceChangeFailed, LogLevel.Warning,
             "An update of {Path} was dropped: its function threw after the caller had stopped waiting.")]
         public static partial void ChangeFailed(ILogger logger, Exception error, ZPath path);
-
-        [LoggerMessage(EventIds.PresenceReplaced, LogLevel.Warning,
-            "{Path} was taken over by a later registration of the same name. This one gives up.")]
-        public static partial void Replaced(ILogger logger, ZPath path);
-
-        [LoggerMessage(EventIds.PresenceYields, LogLevel.Warning,
-            "{Path} belongs to another session, 0x{SessionId:x}. This process waits until that session has ended.")]
-        public static partial void Yields(ILogger logger, ZPath path, long sessionId);
     }
 }

@@ -60,7 +60,7 @@ public sealed class ResourcePool : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(offer);
         offer.Validate();
-        var terms = new PresentZnode.Terms
+        var terms = new PresenceTerms
         {
             Resumes = true,
             AccompanyChange = new CapacityChange(_client, _desk, _paths, offer.Name).AccompanyAsync,

@@ -1,3 +1,4 @@
+using Coordination.Recipes.Internal;
 using Coordination.Recipes.Naming;
 using Coordination.Recipes.Naming.Choosing;
 
@@ -26,7 +27,7 @@ internal sealed class FollowedService : IAsyncDisposable
         _begin = client.TimeProvider.GetTimestamp();
         _timer = client.TimeProvider.CreateTimer(
             _ => Settle(isChanged: false), state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        _loop = FollowConnectionAsync();
+        _loop = ConnectionStates.FollowAsync(client, Note, _stop.Token);
     }
 
     private TimeSpan Now => _client.TimeProvider.GetElapsedTime(_begin);
@@ -57,21 +58,11 @@ internal sealed class FollowedService : IAsyncDisposable
         await _timer.DisposeAsync().ConfigureAwait(false);
     }
 
-    private async Task FollowConnectionAsync()
+    private void Note(ConnectionState state)
     {
-        try
-        {
-            await foreach (ConnectionChange change in _client.WatchConnectionAsync(_stop.Token).ConfigureAwait(false))
-            {
-                lock (_sync)
-                    _grace.Note(change.State, Now);
-                Settle(isChanged: false);
-            }
-        }
-        catch (Exception over) when (over is OperationCanceledException or ObjectDisposedException)
-        {
-            // The provider or the client was disposed.
-        }
+        lock (_sync)
+            _grace.Note(state, Now);
+        Settle(isChanged: false);
     }
 
     /// <summary>Ends the grace, or sets the timer for its end. Then reports a change if there is one.</summary>

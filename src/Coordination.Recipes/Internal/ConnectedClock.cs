@@ -25,12 +25,7 @@ internal sealed class ConnectedClock(ICoordinationClient client)
     {
         try
         {
-            await foreach (ConnectionChange change in client.WatchConnectionAsync(stop).ConfigureAwait(false))
-                Note(change.State);
-        }
-        catch (Exception over) when (over is OperationCanceledException or ObjectDisposedException)
-        {
-            // The owner or the client was disposed.
+            await ConnectionStates.FollowAsync(client, Note, stop).ConfigureAwait(false);
         }
         finally
         {

@@ -64,7 +64,7 @@ public sealed partial class ServiceResolver : IAsyncDisposable
         resolver._first.CancelWith(cancellationToken);
         try
         {
-            resolver._connectionLoop = resolver.FollowConnectionAsync();
+            resolver._connectionLoop = ConnectionStates.FollowAsync(client, resolver.Note, resolver._stop.Token);
             resolver._loop = resolver.FollowAsync();
             await resolver._first.Task.ConfigureAwait(false);
             return resolver;
@@ -171,20 +171,10 @@ public sealed partial class ServiceResolver : IAsyncDisposable
         _newest.End();
     }
 
-    private async Task FollowConnectionAsync()
+    private void Note(ConnectionState state)
     {
-        try
-        {
-            await foreach (ConnectionChange change in _client.WatchConnectionAsync(_stop.Token).ConfigureAwait(false))
-            {
-                lock (_sync)
-                    _grace.Note(change.State, Now);
-            }
-        }
-        catch (Exception over) when (over is OperationCanceledException or ObjectDisposedException)
-        {
-            // The resolver or the client was disposed.
-        }
+        lock (_sync)
+            _grace.Note(state, Now);
     }
 
     /// <summary>

@@ -104,22 +104,16 @@ internal sealed partial class ServiceFeed : IAsyncDisposable
     private async Task FollowConnectionAsync()
     {
         Task endings = Task.CompletedTask;
-        try
-        {
-            await foreach (ConnectionChange change in _client.WatchConnectionAsync(_stop.Token).ConfigureAwait(false))
-            {
-                if (change.State is ConnectionState.Suspended or ConnectionState.Lost)
-                    Show(static memory => memory.BeginOutage());
-                else if (change.State == ConnectionState.Connected && _memory.IsOutage)
-                    endings = Task.WhenAll(endings, EndOutageAsync(_memory.OutageCount));
-            }
-        }
-        catch (Exception over) when (over is OperationCanceledException or ObjectDisposedException)
-        {
-            // The balancer or the client was disposed.
-        }
-
+        await ConnectionStates.FollowAsync(_client, Note, _stop.Token).ConfigureAwait(false);
         await endings.ConfigureAwait(false);
+
+        void Note(ConnectionState state)
+        {
+            if (state is ConnectionState.Suspended or ConnectionState.Lost)
+                Show(static memory => memory.BeginOutage());
+            else if (state == ConnectionState.Connected && _memory.IsOutage)
+                endings = Task.WhenAll(endings, EndOutageAsync(_memory.OutageCount));
+        }
     }
 
     private async Task EndOutageAsync(int outage)

@@ -9,7 +9,7 @@ internal sealed class FollowedService : IAsyncDisposable
 {
     private readonly ICoordinationClient _client;
     private readonly Action<FollowedService> _onChanged;
-    private readonly OutageGrace _grace = new(roster: null);
+    private readonly OutageGrace _grace = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _sync = new();
     private readonly long _begin;
@@ -71,8 +71,7 @@ internal sealed class FollowedService : IAsyncDisposable
         lock (_sync)
         {
             TimeSpan now = Now;
-            isChanged |= _grace.DueAt <= now;
-            _grace.EndIfDue(now);
+            isChanged |= _grace.EndIfDue(now).Length > 0;
             if (_grace.DueAt is { } due)
                 _timer.Change(due - now, Timeout.InfiniteTimeSpan);
         }

@@ -28,7 +28,7 @@ public sealed partial class ServiceResolver : IAsyncDisposable
     private readonly Lock _sync = new();
 
     private readonly Roster _roster;
-    private readonly OutageGrace _grace;
+    private readonly OutageGrace _grace = new();
     private readonly NewestValue<ServiceView> _newest;
     private readonly RetryPause _retry;
     private Task _loop = Task.CompletedTask;
@@ -46,7 +46,6 @@ public sealed partial class ServiceResolver : IAsyncDisposable
         _newest = new NewestValue<ServiceView>(client.TimeProvider);
         _newest.Set(new ServiceView(name, default));
         _roster = new Roster(options);
-        _grace = new OutageGrace(_roster);
         _retry = new RetryPause(client);
     }
 
@@ -86,7 +85,8 @@ public sealed partial class ServiceResolver : IAsyncDisposable
         lock (_sync)
         {
             TimeSpan now = Now;
-            _grace.EndIfDue(now);
+            foreach (ServiceInstance gone in _grace.EndIfDue(now))
+                _roster.Change(gone, now: null, now);
             pick = _roster.Choose(key, now) is not { } chosen ? null
                 : _options.Strategy == ServiceStrategy.LeastPending ? new ServicePick(this, chosen, isCounted: true)
                 : chosen.SharedPick ??= new ServicePick(this, chosen, isCounted: false);
@@ -208,7 +208,11 @@ public sealed partial class ServiceResolver : IAsyncDisposable
         {
             TimeSpan now = Now;
             foreach ((ServiceInstance? old, ServiceInstance? fresh) in view.DifferencesFrom(View))
-                _grace.Change(old, fresh, now);
+            {
+                if (_grace.Change(old, fresh, now) is { } change)
+                    _roster.Change(change.Old, change.Now, now);
+            }
+
             _newest.Set(view);
         }
 

@@ -1,12 +1,11 @@
 namespace Coordination.Recipes.Naming.Choosing;
 
 /// <summary>
-/// Keeps instances in the roster that vanish in an outage. An outage that cuts off the resolver often cuts off the
+/// Keeps instances that vanish in an outage. An outage that cuts off the resolver often cuts off the
 /// instances, too. Their sessions end, but most of them live, and register again as soon as they are connected. So for
 /// a while after an outage, an instance that has vanished is chosen as before, until it is back.
 /// </summary>
-/// <param name="roster">Gets the changes that count; null if the caller reads <see cref="Missing"/> instead.</param>
-internal sealed class OutageGrace(Roster? roster)
+internal sealed class OutageGrace
 {
     // By default clients wait for up to 5 s between two attempts to reconnect.
     private static readonly TimeSpan Length = TimeSpan.FromSeconds(10);
@@ -44,29 +43,31 @@ internal sealed class OutageGrace(Roster? roster)
     }
 
     /// <summary>Takes an instance that has come, gone or changed; null for no instance.</summary>
-    public void Change(ServiceInstance? old, ServiceInstance? now, TimeSpan time)
+    /// <returns>The change among the instances that are chosen; null if the instance has gone and is kept.</returns>
+    public (ServiceInstance? Old, ServiceInstance? Now)? Change(
+        ServiceInstance? old, ServiceInstance? now, TimeSpan time)
     {
         if (old is not null && now is null && !_back.Remove(old.Id) && IsOn(time))
         {
             _missing.Add(old.Id, old);
-            return;
+            return null;
         }
 
         if (now is not null && now.FencingToken != old?.FencingToken && _cutOffSince is null && IsOn(time))
             _back.Add(now.Id);
         if (old is null && now is not null && _missing.Remove(now.Id, out ServiceInstance? missing))
             old = missing;
-        roster?.Change(old, now, time);
+        return (old, now);
     }
 
-    /// <summary>Takes the instances out of the roster that have not come back in time.</summary>
-    public void EndIfDue(TimeSpan time)
+    /// <summary>Gives up the instances that have not come back in time, and returns them.</summary>
+    public ServiceInstance[] EndIfDue(TimeSpan time)
     {
         if (_missing.Count == 0 || IsOn(time))
-            return;
-        foreach (ServiceInstance gone in _missing.Values)
-            roster?.Change(gone, now: null, time);
+            return [];
+        ServiceInstance[] gone = [.. _missing.Values];
         _missing.Clear();
+        return gone;
     }
 
     private bool IsOn(TimeSpan time) => _cutOffSince is not null || time < _end;

@@ -75,8 +75,7 @@ public sealed class OutageTests
     public void Who_goes_is_kept_only_after_an_outage_that_can_have_ended_its_session(
         double cutOffAt, double connectedAt, double goneAt, bool isKept)
     {
-        var roster = new Roster(new ResolverOptions());
-        var grace = new OutageGrace(roster);
+        var grace = new OutageGrace();
         grace.Change(old: null, One, TimeSpan.Zero);
         if (cutOffAt < goneAt)
             grace.Note(ConnectionState.Suspended, cutOffAt * Second);
@@ -86,17 +85,14 @@ public sealed class OutageTests
             grace.Note(ConnectionState.Connected, connectedAt * Second);
         }
 
-        grace.Change(One, now: null, goneAt * Second);
-        grace.EndIfDue(goneAt * Second);
-
-        Assert.Equal(isKept, roster.Choose(key: null, goneAt * Second) is not null);
+        Assert.Equal(isKept, grace.Change(One, now: null, goneAt * Second) is null);
+        Assert.Empty(grace.EndIfDue(goneAt * Second));
     }
 
     [Theory, InlineData(true), InlineData(false)]
     public void An_instance_that_has_registered_again_is_kept_only_in_another_outage(bool isCutOffAgain)
     {
-        var roster = new Roster(new ResolverOptions());
-        var grace = new OutageGrace(roster);
+        var grace = new OutageGrace();
         ServiceInstance again = One with { FencingToken = 2 };
         grace.Change(old: null, One, TimeSpan.Zero);
         grace.Note(ConnectionState.Suspended, 1 * Second);
@@ -105,8 +101,6 @@ public sealed class OutageTests
         if (isCutOffAgain)
             grace.Note(ConnectionState.Suspended, 22 * Second);
 
-        grace.Change(again, now: null, 23 * Second);
-
-        Assert.Equal(isCutOffAgain, roster.Choose(key: null, 23 * Second) is not null);
+        Assert.Equal(isCutOffAgain, grace.Change(again, now: null, 23 * Second) is null);
     }
 }

@@ -331,7 +331,7 @@ internal sealed class SessionMachine
         {
             // The answer came too late to prove the session. If it came into force now, all that it holds would be
             // lost.
-            _wanted.Ticket = Granted.Ticket;
+            _wanted.AskAgain(Granted.Ticket);
             Put(SessionOutputKind.HangUp);
             DialOrStop(now);
             return;

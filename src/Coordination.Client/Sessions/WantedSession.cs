@@ -3,7 +3,8 @@ using Coordination.Internal;
 namespace Coordination.Sessions;
 
 /// <summary>
-/// The session that a client asks for while none is in force: another client's, or one whose leases have ended here.
+/// The session that a client asks for while none is in force. It comes from another client, or its leases have ended
+/// here, or it was granted too late.
 /// </summary>
 /// <param name="inherited">The ticket of another client; null for none.</param>
 internal sealed class WantedSession(SessionTicket? inherited)
@@ -15,10 +16,13 @@ internal sealed class WantedSession(SessionTicket? inherited)
     private bool _endsPreparation; // Whether the next answer is the one that has brought the session into force.
 
     /// <summary>Null if the client wants a new session.</summary>
-    public SessionTicket? Ticket { get; set; } = inherited;
+    public SessionTicket? Ticket { get; private set; } = inherited;
 
     /// <summary>Whether this client has counted that session as lost.</summary>
     public bool IsLapsed { get; private set; }
+
+    /// <summary>A session was granted too late to be proven, so the client asks for it again.</summary>
+    public void AskAgain(SessionTicket ticket) => Ticket = ticket;
 
     /// <summary>A session comes into force.</summary>
     public void Begun(bool isPrepared) =>

@@ -23,7 +23,7 @@ internal sealed class PresenceWishes
 
     /// <param name="scheduler">Continues the callers.</param>
     /// <param name="first">The data of the first wish.</param>
-    /// <param name="onUnobserved">Gets the exception of a change whose caller no longer waits.</param>
+    /// <param name="onUnobserved">Gets the exception of a change if its caller no longer waits.</param>
     public PresenceWishes(IWorkScheduler scheduler, ReadOnlyMemory<byte> first, Action<Exception> onUnobserved)
     {
         _scheduler = scheduler;

@@ -136,6 +136,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
     {
         lock (_sends.Gate)
         {
+            CountBytes(coming: items[0].Bytes); // First, as many threads may write a long answer each.
             if (_isClosing)
                 return 1;
             int taken = _requests.Write(items);
@@ -321,9 +322,9 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         CountBytes();
     }
 
-    private void CountBytes()
+    private void CountBytes(long coming = 0)
     {
-        if (_isClosing || _requests.TryCountBytes())
+        if (_isClosing || _requests.TryCountBytes(coming))
             return;
         if (_server.Lines.BuffersFull.IsDue(out long omitted))
             Log.BuffersFull(_server.Logger, Peer, Options.MaxTotalBufferedBytes, omitted);

@@ -52,7 +52,9 @@ internal sealed partial class ServerConnectionRequests(SendBuffer sends, Coordin
     public int UntakenBytes { get; set; }
 
     /// <summary>Counts the memory of requests and answers; false if the server has no room for it.</summary>
-    public bool TryCountBytes() => server.Buffers.TryCount(ref _share, UntakenBytes + _bytes + sends.HeldBytes);
+    /// <param name="coming">The bytes of an answer that is about to be written.</param>
+    public bool TryCountBytes(long coming) =>
+        server.Buffers.TryCount(ref _share, UntakenBytes + _bytes + sends.HeldBytes + coming);
 
     /// <summary>Stops counting it.</summary>
     public void ReleaseBytes() => server.Buffers.TryCount(ref _share, 0);
@@ -173,7 +175,8 @@ internal sealed partial class ServerConnectionRequests(SendBuffer sends, Coordin
             together = together.With(request.WireOp, Put(request.Xid, request.WireOp, answer));
             WriteOwn();
         }
-        while (taken < items.Length && items[taken].IsAnswer && sends.WaitingBytes < server.Options.HighWaterBytes);
+        while (taken < items.Length && items[taken].IsAnswer
+            && sends.WaitingBytes + items[taken].Bytes < server.Options.HighWaterBytes);
 
         server.Counters.CountAnswers(ref _counters, time, receivedAt, together);
         return taken;

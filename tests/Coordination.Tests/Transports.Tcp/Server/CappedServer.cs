@@ -6,10 +6,11 @@ using Coordination.Tests.Samples;
 namespace Coordination.Tests.Transports.Tcp.Server;
 
 /// <summary>The sample server in a process with little memory, with one znode as large as may be.</summary>
-public sealed class CappedServer : IAsyncLifetime
+/// <param name="flags">Further flags of the server.</param>
+public sealed class CappedServer(params string[] flags) : IAsyncLifetime
 {
     private const string Cap = "DOTNET_GCHeapHardLimit=0x8000000"; // 128 MiB, in hexadecimal as .NET wants it.
-    private const string Cores = "DOTNET_PROCESSOR_COUNT=2"; // Each thread makes an answer before that is counted.
+    private const string Cores = "DOTNET_PROCESSOR_COUNT=2"; // Each polling thread makes an answer, then counts it.
 
     private Process? _process;
     private Task<string> _errors = Task.FromResult("");
@@ -19,7 +20,7 @@ public sealed class CappedServer : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _process = SampleRun.StartBy(
-            "env", [Cap, Cores], "Server", "--client-port", "0", "--max-connections-per-address", "0");
+            "env", [Cap, Cores], "Server", ["--client-port", "0", "--max-connections-per-address", "0", .. flags]);
         _errors = _process.StandardError.ReadToEndAsync();
         string ready = await _process.StandardOutput.ReadLineAsync() ?? "";
         EndPoint = IPEndPoint.Parse(ready["ready ".Length..]);

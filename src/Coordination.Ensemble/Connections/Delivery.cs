@@ -180,6 +180,7 @@ internal sealed partial class Delivery(EnsembleConnection connection, IConnectio
         catch (Exception error)
         {
             // The top of the loop that owns the sink: a client that fails loses only its own connection.
+            _paced?.OnCutOff(bytes: 0); // It may hold half a frame, and hears nothing of the end below.
             Log.SinkFailed(State.Logger, error, _session.Value);
             connection.Dispose();
         }

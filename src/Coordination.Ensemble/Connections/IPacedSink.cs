@@ -31,7 +31,7 @@ internal interface IPacedSink : IConnectionSink
     /// </summary>
     bool WillResume();
 
-    /// <summary>Called when the connection is cut off, because too many events wait for it.</summary>
+    /// <summary>Called when the connection is cut off: too many events wait, or the sink has thrown.</summary>
     /// <param name="bytes">The bytes that wait, up to <see cref="MostWaitingBytes"/>.</param>
     void OnCutOff(int bytes);
 }

@@ -23,7 +23,21 @@ public sealed class FastReaderTests
 
         ensemble.Time.RunPosted();
 
-        Assert.Equal((Answers, null), (sink.Taken, sink.Closed));
+        Assert.Equal((Answers, null, null), (sink.Taken, sink.Closed, sink.CutOffAt));
+    }
+
+    [Fact]
+    public void A_sink_that_throws_in_the_middle_of_an_answer_is_cut_off()
+    {
+        var ensemble = new EnsembleUnderTest();
+        var sink = new FastSink(ensemble.Time) { Failure = new InsufficientMemoryException() };
+        using ITransportConnection connection = ensemble.Ensemble.Accept(sink, ConnectionOrigin.InProcess);
+        connection.Connect(new ConnectRequest(SessionId.None, default, TimeoutMs, Zxid.None, AcceptsReadOnly: false));
+        connection.Send(new RequestHeader(1, 0), new ExistsRequest("/"));
+
+        ensemble.Time.RunPosted();
+
+        Assert.Equal(0, sink.CutOffAt);
     }
 
     private sealed class FastSink(SteppedTime time) : IPacedSink
@@ -31,6 +45,10 @@ public sealed class FastReaderTests
         public int Taken { get; private set; }
 
         public CloseReason? Closed { get; private set; }
+
+        public int? CutOffAt { get; private set; }
+
+        public Exception? Failure { get; init; }
 
         public int MostWaitingBytes => 1 << 20;
 
@@ -41,7 +59,7 @@ public sealed class FastReaderTests
         public int OnAnswers(ReadOnlySpan<OutboundItem> items)
         {
             (Taken, IsFull) = (Taken + 1, true);
-            return 1;
+            return Failure is null ? 1 : throw Failure;
         }
 
         public void OnBatchEnd()
@@ -60,6 +78,6 @@ public sealed class FastReaderTests
 
         public void OnEvent(WatchEvent change) => Assert.Fail("It watches nothing.");
 
-        public void OnCutOff(int bytes) => Assert.Fail("It takes everything.");
+        public void OnCutOff(int bytes) => CutOffAt = bytes;
     }
 }

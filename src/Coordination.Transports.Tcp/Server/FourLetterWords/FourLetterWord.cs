@@ -4,6 +4,7 @@ using System.Globalization;
 using System.Text;
 using Coordination.Ensemble;
 using Coordination.Protocol;
+using Coordination.Transports.Tcp.Server.Admin;
 
 namespace Coordination.Transports.Tcp.Server.FourLetterWords;
 
@@ -29,7 +30,7 @@ internal static class FourLetterWord
         ["srvr"] = ServerReports.Server,
         ["stat"] = ServerReports.Stat,
         ["mntr"] = MonitorReport.Make,
-        ["conf"] = ServerReports.Configuration,
+        ["conf"] = Configuration,
         ["envi"] = ServerReports.Environment,
         ["cons"] = ConnectionReports.Make,
         ["crst"] = ConnectionReports.Reset,
@@ -79,6 +80,11 @@ internal static class FourLetterWord
         writer.WriteRaw(Encoding.UTF8.GetBytes(text));
         return true;
     }
+
+    // ZooKeeper refuses most words without a quorum, and Solr recognizes an outage only by that. Solr asks this word
+    // too, so the others can go on showing their figures.
+    private static string Configuration(CoordinationServer server) =>
+        server.Ensemble.Mode is null ? $"{AdminCommands.NotServing}\n" : ServerReports.Configuration(server);
 
     private static string TraceMask(CoordinationServer server) =>
         server.Ports.TraceMask.ToString(CultureInfo.InvariantCulture);

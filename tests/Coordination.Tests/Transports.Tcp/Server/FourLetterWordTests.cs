@@ -27,6 +27,17 @@ public sealed class FourLetterWordTests
     }
 
     [Fact]
+    public async Task Without_a_quorum_conf_says_what_Solr_expects_and_mntr_keeps_its_figures()
+    {
+        await using TcpWorld world = TcpWorld.Start(o => o.FourLetterWords.Add("conf"));
+
+        world.Ensemble.Ensemble.Suspend();
+
+        Assert.Equal("This ZooKeeper instance is not currently serving requests\n", await AskAsync(world, "conf"));
+        Assert.Contains("zk_server_state\tlooking\n", await AskAsync(world, "mntr"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Hash_says_how_far_the_tree_has_come_and_its_digest_there()
     {
         await using TcpWorld world = TcpWorld.Start(o => o.FourLetterWords.Add("hash"));

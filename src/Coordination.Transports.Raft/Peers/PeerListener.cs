@@ -147,7 +147,7 @@ internal sealed class PeerListener : IDisposable
     }
 
     private static bool HasLeft(Exception error) => error is EndOfStreamException
-        || (error.InnerException as SocketException)?.SocketErrorCode
+        || (error.GetBaseException() as SocketException)?.SocketErrorCode
             is SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.Shutdown;
 
     /// <exception cref="EndOfStreamException">The other side has left before its first byte.</exception>

@@ -60,15 +60,19 @@ public sealed class StrangerTests : IAsyncDisposable
     }
 
     // A replica does so when its members change, for example while the cluster is founded.
-    [Fact]
-    public async Task One_that_resets_the_connection_during_its_hello_is_no_warning()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task One_that_resets_the_connection_during_its_hello_is_no_warning(bool hasTls)
     {
-        Start(tls: null);
+        using var authority = new TestAuthority();
+        using X509Certificate2 own = authority.Issue("CN=Member", IPAddress.Loopback);
+        var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => authority.Authorities };
+        Start(hasTls ? tls : null);
+        byte[] begin = hasTls ? [0x16, 3, 1] : "COOR"u8.ToArray(); // 0x16 begins a handshake of TLS.
 
         using (var dialler = new Socket(SocketType.Stream, ProtocolType.Tcp) { LingerState = new(true, 0) })
         {
             await dialler.ConnectAsync(_port);
-            await dialler.SendAsync("COOR"u8.ToArray());
+            await dialler.SendAsync(begin);
         }
 
         await _refused.Task.WaitAsync(TestContext.Current.CancellationToken);

@@ -12,6 +12,7 @@ internal static class FlagFault
     private const string Authorities = "the path of a PEM file with certificates";
     private const string Folder = "the path of an existing directory";
     private const string Milliseconds = "a whole number of milliseconds from 1";
+    private const string Size = "a whole number of bytes from 1024";
     private const string Limit = "a whole number from 0";
 
     private static readonly string Port = $"a port from 0 to {IPEndPoint.MaxPort}";
@@ -49,8 +50,8 @@ internal static class FlagFault
         ["--container-check-ms"] = Milliseconds,
         ["--max-connections"] = Limit,
         ["--max-connections-per-address"] = Limit,
-        ["--max-frame"] = "a whole number of bytes from 1",
-        ["--max-answer"] = "a whole number of bytes from 1",
+        ["--max-frame"] = Size,
+        ["--max-answer"] = Size,
     };
 
     // The options that a flag can set to a value which the library refuses.

@@ -64,6 +64,9 @@ internal sealed record RaftConfig
     /// </summary>
     public long MostBytesKeptForMembers { get; init; } = DefaultBytesKeptForMembers;
 
+    /// <summary>The memory that those entries may take however large the snapshot is, in bytes. Default: any.</summary>
+    public long RoomForMembersBytes { get; init; } = long.MaxValue;
+
     /// <summary>
     /// Whether the replica has no other members. Entries then leave the memory once they are applied. Default: false.
     /// </summary>

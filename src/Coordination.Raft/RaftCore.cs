@@ -327,9 +327,13 @@ internal sealed class RaftCore
         }
 
         while (_state.Log.Applied < _state.Log.Commit)
-            _state.Tell(new RaftOutput.Apply(_state.Log.TakeCommitted()));
-        if (_state.Config.IsAlone)
-            _state.Log.CompactSeldom();
+        {
+            ReadOnlyMemory<Entry> next = _state.Log.TakeCommitted();
+            _state.Tell(new RaftOutput.Apply(next));
+            if (_state.Config.IsAlone)
+                _state.Log.CompactSeldom(next.Span);
+        }
+
         _state.CheckOrder();
     }
 }

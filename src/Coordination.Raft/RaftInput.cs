@@ -47,6 +47,8 @@ internal abstract record RaftInput
 
     /// <summary>
     /// A snapshot of the state after this entry is complete and durable. Entries that it replaces leave the memory.
+    /// A shell that lacks memory may say so without a snapshot. It must then keep those entries on the disk, and take a
+    /// snapshot when <see cref="RaftOutput.SendSnapshot"/> needs one.
     /// </summary>
     /// <param name="Index">The last entry in the snapshot.</param>
     /// <param name="Bytes">The size of the snapshot. See <see cref="RaftConfig.MostBytesKeptForMembers"/>.</param>

@@ -109,7 +109,7 @@ public sealed class RaftReplica : IAsyncDisposable
             new TcpPeers(options, NullLogger.Instance).CheckOwnAddress();
         if (options.Peers.Count > 0)
             Rehearsal.Begin();
-        return new RaftReplica(RunningReplica.Start(options), options);
+        return new RaftReplica(RealReplica.Start(options), options);
     }
 
     /// <summary>

@@ -212,6 +212,9 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// <summary>The limit of the <see cref="Backlog"/>, in bytes.</summary>
     internal long BacklogBytes { get; set; } = Backlog.DefaultBytes;
 
+    /// <summary>The limit of the pending commands in the <see cref="ReplicaLog"/>, in bytes.</summary>
+    internal long PendingBytes { get; set; } = ReplicaLog.DefaultBytes;
+
     internal CommandWindow Window { get; set; } = new(CommandWindow.DefaultBytes);
 
     /// <summary>Called with each command before it is applied; for simulations.</summary>

@@ -12,8 +12,10 @@ internal sealed class RaftLog
     private const int EntryBytes = 40;
 
     private const int LeastCompacted = 768;
+    private const int LeastCompactedBytes = 1 << 20;
 
     private EntryChunks _entries;
+    private long _uncompactedBytes; // See CompactSeldom.
 
     /// <param name="start">The position before the first entry.</param>
     /// <param name="entries">The entries, without a gap. The log does not change them.</param>
@@ -37,6 +39,7 @@ internal sealed class RaftLog
         Start = other.Start;
         Commit = other.Commit;
         Applied = other.Applied;
+        _uncompactedBytes = other._uncompactedBytes;
     }
 
     public LogPosition Start { get; private set; }
@@ -134,11 +137,16 @@ internal sealed class RaftLog
         Start = start;
     }
 
-    /// <summary>Removes the applied entries from memory if they are many. Each removal copies an array.</summary>
-    public void CompactSeldom()
+    /// <summary>Removes the applied entries if they are many or large. Each removal copies an array.</summary>
+    /// <param name="taken">The last result of <see cref="TakeCommitted"/>.</param>
+    public void CompactSeldom(ReadOnlySpan<Entry> taken)
     {
-        if (Applied - Start.Index >= LeastCompacted)
-            Compact(Applied);
+        foreach (ref readonly Entry entry in taken)
+            _uncompactedBytes += entry.Payload.Length;
+        if (Applied - Start.Index < LeastCompacted && _uncompactedBytes < LeastCompactedBytes)
+            return;
+        Compact(Applied);
+        _uncompactedBytes = 0;
     }
 
     /// <summary>Replaces all entries by a snapshot.</summary>

@@ -74,7 +74,8 @@ internal static class Replicator
         long needed = state.Leading is { } leading ? FindNeeded(leading, index) : index;
 
         // The log between two snapshots grows with the state, so the limit must grow with it too.
-        long mostBytes = Math.Max(state.Config.MostBytesKeptForMembers, 2 * snapshot.Bytes);
+        long mostBytes = Math.Min(
+            state.Config.RoomForMembersBytes, Math.Max(state.Config.MostBytesKeptForMembers, 2 * snapshot.Bytes));
         if (state.Log.BytesBetween(needed, index) > mostBytes)
             needed = index;
         foreach (long awaited in snapshot.Awaited ?? [])

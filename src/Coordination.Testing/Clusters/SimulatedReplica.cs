@@ -261,6 +261,8 @@ internal sealed class SimulatedReplica : ITransport
             options.BacklogBytes = 4 << 10; // So that a slow replica reaches it.
         if (_cluster.Mix.ShrinksWindows)
             options.Window = new CommandWindow(CommandWindow.LeastBytes << (3 * random.Fork("window").Next(3)));
+        if (_cluster.Mix.TrimsLogs)
+            options.Snapshots = options.Snapshots with { BytesPerTrim = random.Fork("trim").Next(1, 8 << 10) };
         var storage = new StorageOptions
         {
             SegmentBytes = _cluster.SegmentBytes,

@@ -204,6 +204,9 @@ public sealed class Faults
     /// <summary>Whether replicas let short writes wait and overtake each other, as they do with large ones.</summary>
     internal bool ShrinksWindows { get; set; }
 
+    /// <summary>Whether replicas drop entries from memory before a snapshot has them, as with little memory.</summary>
+    internal bool TrimsLogs { get; set; }
+
     /// <summary>Whether the damage before a replacement is a sector in the wrong place, not a flipped bit.</summary>
     internal bool MisdirectsWrites { get; set; }
 

@@ -18,12 +18,19 @@ internal sealed class Backlog(long mostBytes)
 
     private long _bytes;
 
-    /// <summary>Counts committed entries. Returns their size for <see cref="Remove"/>.</summary>
-    public long Add(ReadOnlySpan<Entry> entries)
+    /// <summary>Returns the memory of entries, in bytes.</summary>
+    public static long SizeOf(ReadOnlySpan<Entry> entries)
     {
         long bytes = (long)BytesPerEntry * entries.Length;
         foreach (ref readonly Entry entry in entries)
             bytes += entry.Payload.Length;
+        return bytes;
+    }
+
+    /// <summary>Counts committed entries. Returns their size for <see cref="Remove"/>.</summary>
+    public long Add(ReadOnlySpan<Entry> entries)
+    {
+        long bytes = SizeOf(entries);
         Interlocked.Add(ref _bytes, bytes);
         return bytes;
     }

@@ -18,6 +18,7 @@ internal static class FirstCore
             EntriesKeptBehindSnapshot = isAlone ? 0 : options.Snapshots.EntriesKept,
             MostBytesKeptBehindSnapshot = options.Snapshots.BytesKept,
             MostBytesKeptForMembers = options.Snapshots.BytesKeptForMembers,
+            RoomForMembersBytes = options.Snapshots.RoomForMembersBytes,
             IsAlone = isAlone,
 
             // ReplicaLog limits the pending commands of each replica's own clients instead. See CommitStall too.

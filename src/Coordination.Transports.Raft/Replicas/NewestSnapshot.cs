@@ -20,7 +20,7 @@ internal sealed class NewestSnapshot
     private readonly LogPosition _position;
     private readonly SnapshotPolicy _policy;
     private readonly bool _isAlone;
-    private readonly Ahead<List<SegmentHeader>> _segments;
+    private readonly Ahead<SegmentChain> _chain;
     private readonly Ahead<CommittedEntries?> _committed;
     private readonly Ahead<string?> _loaded; // Its result is the fault of the snapshot.
     private readonly Ahead<RestoredTree?> _replayed;
@@ -30,7 +30,7 @@ internal sealed class NewestSnapshot
     private NewestSnapshot(DataDirectory directory, LogPosition position, SnapshotPolicy policy, bool isAlone)
     {
         (_directory, _position, _policy, _isAlone) = (directory, position, policy, isAlone);
-        _segments = new(background: null, () => SegmentChain.Find(directory).Segments);
+        _chain = new(background: null, () => SegmentChain.Find(directory));
         _committed = new(background: null, FindCommitted);
         _loaded = new(background: null, Load);
         _replayed = new(directory.Options.Background, Replay);
@@ -88,11 +88,9 @@ internal sealed class NewestSnapshot
     private long KeptBefore(long index)
     {
         long byCount = index - _policy.EntriesKept;
-        if (!_segments.TryGet(out List<SegmentHeader>? segments))
-            return byCount; // Opening the log reports the fault.
-        long first = segments.FindLastIndex(segment => segment.State.Last.Index < index)
-            - (_policy.BytesKept / _directory.Options.SegmentBytes);
-        return first < 0 ? byCount : Math.Clamp(segments[(int)first].State.Last.Index + 1, byCount, index);
+        return _chain.TryGet(out SegmentChain? chain)
+            ? Math.Clamp(chain.FirstIndexWithin(_policy.BytesKept, before: index), byCount, index)
+            : byCount; // Opening the log reports the fault.
     }
 
     private void ThrowIfCancelled()
@@ -117,10 +115,10 @@ internal sealed class NewestSnapshot
     // have no room for one.
     private CommittedEntries? FindCommitted()
     {
-        List<SegmentHeader> segments = _segments.Result;
+        SegmentChain chain = _chain.Result;
         using IStorageFile? file = _directory.Snapshots.Open(_position);
-        long mostBytes = (file?.Length ?? 0) + ((long)segments.Count * _directory.Options.SegmentBytes);
-        return _isAlone || _directory.Storage.FreeBytes >= mostBytes ? new(_directory, segments) : null;
+        long mostBytes = (file?.Length ?? 0) + chain.Lengths.Sum();
+        return _isAlone || _directory.Storage.FreeBytes >= mostBytes ? new(_directory, chain.Segments) : null;
     }
 
     private RestoredTree? Replay()

@@ -9,12 +9,18 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="firstNumber">See <see cref="EntryOrigin"/>.</param>
 /// <param name="time">The clock for the time of commands.</param>
 /// <param name="isAlone">Whether there are no other replicas.</param>
-internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider time, bool isAlone)
+/// <param name="mostBytes">The limit for the pending commands, in bytes.</param>
+internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider time, bool isAlone, long mostBytes)
     : IForgetfulLog, IGatheringLog
 {
     // The limits for the pending commands of all clients together. Each client has a far lower limit of its own.
-    public const int MostCommands = 200_000;
-    public const long MostBytes = 256 << 20;
+    public const long DefaultBytes = 256 << 20;
+    private const int MostCommands = 200_000;
+
+    // About the memory of a small pending command, with the places at which its answer is awaited.
+    private const int BytesPerCommand = 384;
+
+    private readonly long _mostCommands = Math.Min(MostCommands, mostBytes / BytesPerCommand);
 
     // On virtual time the simulator decides when a woken actor runs.
     private readonly bool _hasThreads = WorkScheduler.For(time) == WorkScheduler.ThreadPool;
@@ -50,12 +56,12 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
 
     public bool OrdersAtOnce => false;
 
-    public bool IsBusy => _begun - Volatile.Read(ref _ended) >= MostCommands
-        || _begunBytes - Volatile.Read(ref _endedBytes) >= MostBytes;
+    public bool IsBusy => _begun - Volatile.Read(ref _ended) >= _mostCommands
+        || _begunBytes - Volatile.Read(ref _endedBytes) >= mostBytes;
 
     // Such a command is small, and overtakes the writes that fill the log: see DeferredWrites.
-    bool ICommandLog.HasReserve => _begun - Volatile.Read(ref _ended) < 2 * MostCommands
-        && _begunBytes - Volatile.Read(ref _endedBytes) < MostBytes + (MostBytes / 4);
+    bool ICommandLog.HasReserve => _begun - Volatile.Read(ref _ended) < 2 * _mostCommands
+        && _begunBytes - Volatile.Read(ref _endedBytes) < mostBytes + (mostBytes / 4);
 
     bool ICommandLog.HoldsUpAll => isAlone || Core is { Stall.HoldsUpAll: true };
 

@@ -52,7 +52,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         _scheduler = WorkScheduler.For(options.TimeProvider);
         _notice = new FailureNotice(options, directory.Storage.Locate(""));
         _calls = new MemberCalls(options, () => _founding is { IsApplicant: true }, _logger);
-        Commands = new ReplicaLog(options.Replica, random.NextInt64(long.MaxValue / 2), options.TimeProvider, IsAlone);
+        Commands = new ReplicaLog(
+            options.Replica, random.NextInt64(long.MaxValue / 2), options.TimeProvider, IsAlone, options.PendingBytes);
 
         // The replica has no tree before the cluster is founded.
         options.BeginsSuspended = true;
@@ -93,25 +94,6 @@ internal sealed partial class RunningReplica : IAsyncDisposable
 
     private TimeSpan Patience => Standing.PatienceTicks * _options.Tick;
 
-    /// <summary>Starts a replica. Without a cluster, it serves clients when this returns.</summary>
-    public static RunningReplica Start(RaftReplicaOptions options)
-    {
-        var storage = new StorageOptions { Background = WorkScheduler.For(options.TimeProvider) };
-        IPeers peers = options.Peers.Count == 0
-            ? new NoPeers()
-            : new TcpPeers(options, SteadyLogger.Apart<RaftReplica>(options.LoggerFactory));
-        var disk = new DiskStorage(options.Directory);
-        RunningReplica replica = Begin(
-            options, disk, storage, peers,
-            whenChecked: () => WaitingThread.Wait(() => TickChange.PassAsync(disk, options)));
-        if (replica.IsAlone)
-            replica._standing.Wait();
-        if (replica._failure is not { } failure)
-            return replica;
-        WaitingThread.Wait(replica.DisposeAsync); // Its parts may still write to the directory.
-        throw new IOException(failure.Message, failure);
-    }
-
     /// <summary>Starts a replica from the data on the disk. It serves clients when that is applied.</summary>
     /// <remarks><paramref name="whenChecked"/> runs after the directory is read, before any member is heard.</remarks>
     public static RunningReplica Begin(
@@ -137,6 +119,18 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             directory.Dispose();
             throw;
         }
+    }
+
+    /// <summary>Ends the start. Without a cluster, the replica serves clients when this returns.</summary>
+    /// <exception cref="IOException">The replica has failed, and is disposed.</exception>
+    public void EndStart()
+    {
+        if (IsAlone)
+            _standing.Wait();
+        if (_failure is not { } failure)
+            return;
+        WaitingThread.Wait(DisposeAsync); // Its parts may still write to the directory.
+        throw new IOException(failure.Message, failure);
     }
 
     /// <inheritdoc cref="MemberCalls.ChangeAsync" />

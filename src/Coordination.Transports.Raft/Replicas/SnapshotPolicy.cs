@@ -51,12 +51,24 @@ internal sealed record SnapshotPolicy(
     /// <inheritdoc cref="RaftConfig.MostBytesKeptForMembers" />
     public long BytesKeptForMembers { get; init; } = RaftConfig.DefaultBytesKeptForMembers;
 
+    /// <inheritdoc cref="RaftConfig.RoomForMembersBytes" />
+    public long RoomForMembersBytes { get; init; } = long.MaxValue;
+
+    /// <summary>
+    /// The size of the entries between two steps of the <see cref="LogTrimming"/>, in bytes. One or two such steps stay
+    /// in memory, beside the entries that are kept before a snapshot. Default: no trimming.
+    /// </summary>
+    public long BytesPerTrim { get; init; } = long.MaxValue;
+
+    /// <summary>Estimates the size of a snapshot in bytes. It has the parameters of <see cref="For"/>.</summary>
+    public static long SizeOf(int znodes, long bytes) => bytes + ((long)StatBytes * znodes);
+
     /// <summary>Returns the limits for a tree of this size.</summary>
     /// <param name="znodes">The number of znodes.</param>
     /// <param name="bytes">The size of their names and data, in bytes.</param>
     public SnapshotPolicy For(int znodes, long bytes)
     {
-        long snapshotBytes = bytes + ((long)StatBytes * znodes);
+        long snapshotBytes = SizeOf(znodes, bytes);
         long size = Math.Max(znodes, snapshotBytes / BytesPerZnode);
         return this with
         {

@@ -149,7 +149,7 @@ internal sealed partial class SnapshotSender(
                 .Where(position => position.Index >= logStart && position.Index <= commit)
                 .Select(position => TryOpen(peer, term, position)).FirstOrDefault(found => found is not null);
             if (newest is null && time.GetElapsedTime(_requestedAt) >= Patience * (1 << _requests))
-                RequestSnapshot(); // One was missed, or the start has gone past it. Without writes none becomes due.
+                RequestSnapshot(); // One was missed, or the log begins after it. Without writes none becomes due.
             return newest;
         }
         catch (StorageException error) when (error.LacksHandles)

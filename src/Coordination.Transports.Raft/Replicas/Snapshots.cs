@@ -37,6 +37,7 @@ internal sealed class Snapshots(
 
     private readonly long _restoredIndex = restored.Stored.Index;
     private readonly long _endOfStart = restored.LogEnd + 1;
+    private readonly LogTrimming _trimming = new(policy.BytesPerTrim);
     private Membership _members = restored.Header.Members;
     private SnapshotPolicy _limits = policy.For(restored.Stored.ZnodeCount, restored.Stored.ContentBytes);
     private long _entries = restored.Header.Position.Index - restored.Stored.Index;
@@ -63,6 +64,8 @@ internal sealed class Snapshots(
 
         Applied = entries[^1].Position;
         parts.Receiver.ForgetCheckedUpTo(Applied.Index);
+        if (_trimming.OnApplied(entries) is { } index)
+            TrimLog(index);
         TakeIfDue();
     }
 
@@ -97,6 +100,12 @@ internal sealed class Snapshots(
         (Applied, _members) = (header.Position, header.Members);
         (_entries, _bytes) = (0, 0);
         MeasureTree();
+    }
+
+    private void TrimLog(long index)
+    {
+        long bytes = SnapshotPolicy.SizeOf(ensemble.ZnodeCount, ensemble.ContentBytes);
+        parts.Core.Post(new CoreMessage(new RaftInput.SnapshotReady(index, bytes)));
     }
 
     private void MeasureTree() => _limits = policy.For(ensemble.ZnodeCount, ensemble.ContentBytes);

@@ -7,11 +7,14 @@ namespace Coordination.Transports.Raft.Storage;
 /// </summary>
 internal sealed record StorageOptions
 {
+    /// <summary>The default of <see cref="SegmentBytes"/>.</summary>
+    public const int UsualSegmentBytes = 16 << 20;
+
     /// <summary>
     /// The size of a segment of the log, in bytes, a multiple of 4 KiB. A larger entry gets a larger segment. Default:
     /// 16 MiB.
     /// </summary>
-    public int SegmentBytes { get; init; } = 16 << 20;
+    public int SegmentBytes { get; init; } = UsualSegmentBytes;
 
     /// <summary>Creates incarnations and nonces. Simulations use a seeded one.</summary>
     public Random Random { get; init; } = Random.Shared;

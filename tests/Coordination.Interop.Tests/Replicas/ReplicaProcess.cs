@@ -29,6 +29,9 @@ internal sealed class ReplicaProcess(int place, IReplicaNetwork network, FaultyD
 
     public FaultyDisk Disk => disk;
 
+    /// <summary>Further variables of its environment, as <c>NAME=VALUE</c>, from its next start on.</summary>
+    public string[] Variables { get; set; } = [];
+
     /// <summary>The last lines that it has logged, in this run and in earlier ones.</summary>
     public string Errors => _errors.ToString();
 
@@ -39,7 +42,8 @@ internal sealed class ReplicaProcess(int place, IReplicaNetwork network, FaultyD
     public void Start(string peers, params string[] flags)
     {
         // Without diagnostics, a process that is killed leaves no files in the temporary directory.
-        string[] words = [.. network.EntranceOf(place), "env", "DOTNET_EnableDiagnostics=0", .. disk.Variables];
+        string[] words =
+            [.. network.EntranceOf(place), "env", "DOTNET_EnableDiagnostics=0", .. disk.Variables, .. Variables];
         _process = SampleRun.StartBy(words[0], words[1..], "Server",
         [
             "--id", $"{place + 1}", "--peers", peers, "--peer-secret-file", secret, "--data", disk.Data.FullName,

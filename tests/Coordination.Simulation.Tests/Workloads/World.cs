@@ -204,6 +204,7 @@ internal static class World
         if (replicas > 0)
             (faults.CrashesPerMinute, faults.ReplacementsPerMinute) = (1, 1);
         faults.ShrinksWindows = simulation.Random.Fork("windows").Chance(0.6);
+        faults.TrimsLogs = simulation.Random.Fork("trimming").Chance(0.3);
         worsen?.Invoke(faults);
         if (replicas == 0)
         {

@@ -124,6 +124,21 @@ public sealed class SingleMemberTests
         Assert.InRange(core.State.Log.Start.Index, 2_000, 3_002);
     }
 
+    [Theory, InlineData(1, false), InlineData(2, true)]
+    public void One_that_is_alone_forgets_few_entries_if_they_have_a_mebibyte(int halves, bool isForgotten)
+    {
+        RaftCore core = Lead(new RaftConfig { Id = 1, IsAlone = true });
+
+        for (int i = 0; i < halves; i++)
+        {
+            core.Step(new RaftInput.Propose(new[] { new Proposal(i, EntryKind.Command, new byte[512 << 10]) }));
+            core.Step(new RaftInput.Persisted(Take(core).OfType<RaftOutput.Append>().Single().Sequence));
+            Assert.Single(Take(core).OfType<RaftOutput.Apply>());
+        }
+
+        Assert.Equal(isForgotten, core.LogStart == core.Commit);
+    }
+
     private static RaftCore Lead(RaftConfig? config = null)
     {
         RaftDisk disk = RaftDisk.New(Alone, isFounder: true);

@@ -38,11 +38,16 @@ public sealed class LongLogTests
         Assert.InRange(tree.ReplayedBytes, (Znodes - (2 * Kept)) * DataBytes, 2 * Znodes * DataBytes);
     });
 
-    [Theory, InlineData(true), InlineData(false)]
-    public Task Few_large_entries_are_limited_by_their_size(bool isAlone) => Simulation.RunAsync(1, async simulation =>
+    [Theory]
+    [InlineData(true, StorageWorld.SegmentBytes)]
+    [InlineData(false, StorageWorld.SegmentBytes)]
+    [InlineData(false, StorageWorld.SegmentBytes / 2)] // The process has less memory than the one before.
+    public Task Few_large_entries_are_limited_by_their_size(bool isAlone, int segmentBytes) =>
+        Simulation.RunAsync(1, async simulation =>
     {
         ReplicaUnderTest world = await FillAsync(simulation);
-        using DataDirectory directory = DataDirectory.Open(world.Disk, 1, StorageWorld.Options());
+        using DataDirectory directory =
+            DataDirectory.Open(world.Disk, 1, StorageWorld.Options() with { SegmentBytes = segmentBytes });
         var policy = new SnapshotPolicy { BytesKept = 4 * StorageWorld.SegmentBytes };
         NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, policy, isAlone));
 

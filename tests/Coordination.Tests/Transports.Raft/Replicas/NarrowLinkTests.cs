@@ -149,7 +149,7 @@ public sealed class NarrowLinkTests
         await leaving.DetachAsync();
         world.Network.BytesPerSecond = BytesPerTick / world.Tick.TotalSeconds;
         var write = new SetDataRequest(ZPath.Root, new byte[1_000_000], -1);
-        for (long bytes = 0; bytes < ReplicaLog.MostBytes; bytes += write.Data.Length)
+        for (long bytes = 0; bytes < ReplicaLog.DefaultBytes; bytes += write.Data.Length)
             _ = writer.SendAsync(write);
         Assert.Equal(ErrorCode.ThrottledOp, (await other.SendAsync(write)).Code);
 

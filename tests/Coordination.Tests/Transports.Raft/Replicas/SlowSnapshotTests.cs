@@ -51,6 +51,15 @@ public sealed class SlowSnapshotTests
         Assert.Empty(worlds.SelectMany(world => LinesOf(world, EventIds.SnapshotOutdated)));
     });
 
+    [Fact]
+    public Task A_leader_with_little_memory_sends_another_instead() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest[] worlds =
+            await CatchUpAsync(simulation, TimeSpan.FromSeconds(1), writesMeanwhile: 200, roomBytes: 1_000);
+
+        Assert.Equal(2, LinesOf(worlds[2], EventIds.SnapshotReceived).Length);
+    });
+
     /// <summary>The writes are larger than two snapshots, so the leader does not keep them.</summary>
     [Fact]
     public Task The_leader_warns_of_one_that_is_outdated_when_it_arrives() => Simulation.RunAsync(1, async simulation =>
@@ -67,13 +76,15 @@ public sealed class SlowSnapshotTests
 
     /// <summary>Replica 3 comes back, and gets a snapshot of four parts.</summary>
     private static async Task<ReplicaUnderTest[]> CatchUpAsync(
-        Simulation simulation, TimeSpan perPart, int writesMeanwhile = 0, int bytesMeanwhile = 0)
+        Simulation simulation, TimeSpan perPart, int writesMeanwhile = 0, int bytesMeanwhile = 0,
+        long roomBytes = long.MaxValue)
     {
         var network = new SimulatedNetwork(simulation);
         ReplicaUnderTest[] worlds = [.. Members.Select(member => new ReplicaUnderTest(simulation, member.Id)
         {
             WritesOn = member.Id == 3 ? new SlowReceipt(simulation.TimeProvider, perPart) : null,
-            Configure = options => options.Snapshots = options.Snapshots with { BytesKeptForMembers = 0 },
+            Configure = options => options.Snapshots =
+                options.Snapshots with { BytesKeptForMembers = 0, RoomForMembersBytes = roomBytes },
         })];
         RunningReplica[] replicas = [.. Members.Select((_, i) => Start(i))];
         await WriteAsync("/first-", 1, bytes: 0);

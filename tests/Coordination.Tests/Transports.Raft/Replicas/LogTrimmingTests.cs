@@ -1,0 +1,61 @@
+using Coordination.Testing;
+using Coordination.Transports.Raft.Replicas;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>Entries leave the memory although no snapshot is due.</summary>
+public sealed class LogTrimmingTests
+{
+    private const int DataBytes = 1_000;
+    private const int WritesPerTrim = 20;
+
+    [Theory, InlineData(WritesPerTrim - 5, false), InlineData(2 * WritesPerTrim, true)]
+    public Task A_member_needs_a_snapshot_after_two_steps_and_none_within_one(int missed, bool needsSnapshot) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartAsync(simulation);
+        (byte leader, byte absent) = (world.Leader, (byte)(world.Leader % 3 + 1));
+        await world.StopAsync(absent);
+        await CreateAsync(world, missed);
+        Assert.Empty(world.SnapshotsOf(leader));
+
+        world.Start(absent, 1, 2, 3);
+        await world.PassAsync(5_000);
+
+        Assert.Equal(needsSnapshot, world.HasGotSnapshot(absent));
+        Assert.Equal(world.Replicas[leader].Ensemble.Digest, world.Replicas[absent].Ensemble.Digest);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task The_disk_keeps_trimmed_entries_for_the_next_start() => Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartAsync(simulation);
+        int znodes = world.Replicas[world.Leader].Ensemble.ZnodeCount;
+        await world.StopAllAsync();
+
+        await world.StartThreeAsync();
+
+        Assert.All(world.Replicas.Keys, id => Assert.Empty(world.SnapshotsOf(id)));
+        Assert.All(world.Replicas.Values, replica => Assert.Equal(znodes, replica.Ensemble.ZnodeCount));
+        await world.StopAllAsync();
+    });
+
+    private static async Task<MemberWorld> StartAsync(Simulation simulation)
+    {
+        var world = new MemberWorld(simulation)
+        {
+            Snapshots = new SnapshotPolicy(EntriesKept: 0) { BytesPerTrim = WritesPerTrim * DataBytes },
+        };
+        await world.StartThreeAsync();
+        await CreateAsync(world, 5 * WritesPerTrim);
+        return world;
+    }
+
+    private static async Task CreateAsync(MemberWorld world, int count)
+    {
+        await using CoordinationClient client = await world.ConnectAsync($"writer of {count}", world.Leader);
+        for (int i = 0; i < count; i++)
+            await client.CreateAsync("/z", new byte[DataBytes], CreateMode.PersistentSequential);
+    }
+}

@@ -126,7 +126,7 @@ internal sealed class RaftLog
         return from;
     }
 
-    /// <summary>Removes the entries up to an index from memory; a snapshot has them.</summary>
+    /// <summary>Removes the entries up to an index from memory. The state machine has them.</summary>
     public void Compact(long index)
     {
         RaftInvariantException.Require(index <= Applied, "Only applied entries can leave the log.");

@@ -64,8 +64,8 @@ internal static class Replicator
     }
 
     /// <summary>
-    /// Removes the entries up to an index from memory, because a new snapshot has them. Entries stay if a member needs
-    /// them after an earlier snapshot. Otherwise, during many writes, each snapshot would be outdated on arrival.
+    /// Removes the entries up to an index from memory. Entries stay if a member needs them after an earlier snapshot.
+    /// Otherwise, during many writes, each snapshot would be outdated on arrival.
     /// </summary>
     public static void Compact(CoreState state, long index, RaftInput.SnapshotReady snapshot)
     {

@@ -102,10 +102,12 @@ internal sealed class Snapshots(
         MeasureTree();
     }
 
+    // If no snapshot can be written, only these entries let a member catch up. The majority may need that member.
     private void TrimLog(long index)
     {
         long bytes = SnapshotPolicy.SizeOf(ensemble.ZnodeCount, ensemble.ContentBytes);
-        parts.Core.Post(new CoreMessage(new RaftInput.SnapshotReady(index, bytes)));
+        if (!parts.Taker.HasMissed && files.FreeBytes >= bytes)
+            parts.Core.Post(new CoreMessage(new RaftInput.SnapshotReady(index, bytes)));
     }
 
     private void MeasureTree() => _limits = policy.For(ensemble.ZnodeCount, ensemble.ContentBytes);

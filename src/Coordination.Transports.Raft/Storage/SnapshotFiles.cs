@@ -25,6 +25,9 @@ internal sealed class SnapshotFiles(IStorage storage)
     /// <summary>The cluster that the directory belongs to.</summary>
     public Guid Cluster { get; set; }
 
+    /// <inheritdoc cref="IStorage.FreeBytes" />
+    public long FreeBytes => storage.FreeBytes;
+
     /// <summary>All snapshots, the newest first, without those that are passed over.</summary>
     public IReadOnlyList<LogPosition> List() =>
     [

@@ -28,6 +28,23 @@ public sealed class LogTrimmingTests
     });
 
     [Fact]
+    public Task Without_room_for_a_snapshot_the_entries_stay() => Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartAsync(simulation);
+        (byte leader, byte absent) = (world.Leader, (byte)(world.Leader % 3 + 1));
+        await world.StopAsync(absent);
+        world.DiskOf(leader).FreeBytes = WritesPerTrim * DataBytes;
+        await CreateAsync(world, 3 * WritesPerTrim);
+
+        world.Start(absent, 1, 2, 3);
+        await world.PassAsync(5_000);
+
+        Assert.False(world.HasGotSnapshot(absent));
+        Assert.Equal(world.Replicas[leader].Ensemble.Digest, world.Replicas[absent].Ensemble.Digest);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task The_disk_keeps_trimmed_entries_for_the_next_start() => Simulation.RunAsync(1, async simulation =>
     {
         MemberWorld world = await StartAsync(simulation);

@@ -1,7 +1,7 @@
 using Coordination.Testing;
-using Coordination.Tests.Transports.Raft.Backups;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Tcp.Server;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -24,10 +24,12 @@ public sealed class MemorySharesTests
         Assert.Equal(segment << 20, shares.SegmentBytes);
         Assert.Equal((pending << 20, backlog << 20), (options.PendingBytes, options.BacklogBytes));
         Assert.Equal((log << 20, log << 20), (options.Snapshots.Bytes, options.Snapshots.BytesKept));
+        Assert.InRange((2 * options.Snapshots.BytesPerTrim) + options.Snapshots.BytesKept, 1, shares.Bytes / 8);
+        Assert.Equal(shares.Bytes / 8, options.Snapshots.RoomForMembersBytes);
     }
 
     [Fact]
-    public Task One_client_that_writes_more_than_the_log_takes_is_not_refused() =>
+    public Task One_client_that_writes_as_much_as_a_server_reads_is_not_refused() =>
         Simulation.RunAsync(1, async simulation =>
     {
         var world = new ReplicaUnderTest(simulation)
@@ -36,7 +38,14 @@ public sealed class MemorySharesTests
             WritesOn = new DiskQueue(simulation.TimeProvider, () => TimeSpan.FromMilliseconds(10)),
         };
         await using RunningReplica replica = world.Start();
-        await using CoordinationClient client = await BackupWorld.ConnectAsync(simulation, replica);
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+            new ReplicaTransport(replica.Ensemble),
+            new CoordinationClientOptions
+            {
+                TimeProvider = simulation.TimeProvider,
+                Random = simulation.Random.Fork("client"),
+                MaxOutstandingBytes = new CoordinationServerOptions().MaxBufferedBytes,
+            });
         byte[] data = new byte[1_000_000];
 
         await Task.WhenAll(Enumerable.Range(0, 30).Select(_ => client.SetAsync(ZPath.Root, data).AsTask()));

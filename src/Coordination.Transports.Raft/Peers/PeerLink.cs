@@ -94,6 +94,9 @@ internal sealed class PeerLink(
         links.Receiver.OnUnreachable(peer);
     }
 
+    /// <summary>Whether exactly these addresses were configured.</summary>
+    public bool HasAddresses(string[] wanted) => IsConfigured && addresses.SequenceEqual(wanted);
+
     /// <summary>Lets the next message use a new connection.</summary>
     public void Renew() => Volatile.Write(ref _isDoubted, true);
 

@@ -119,7 +119,10 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
                 string[] addresses = AddressesOf(other, route?.Member.Address);
                 if (addresses.Length == 0)
                     continue; // It had no cluster before. Its address is known when it dials.
-                Replace(routes, other.Id, other, addresses);
+                if (route is not null && route.Member == default && route.Link.HasAddresses(addresses))
+                    routes[other.Id] = route.Confirm(other);
+                else
+                    Replace(routes, other.Id, other, addresses);
             }
 
             _routes = routes;
@@ -347,5 +350,15 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     {
         public bool LeadsTo(ReplicaIdentity replica) =>
             Member == default || Member.Incarnation == replica.Incarnation;
+
+        /// <summary>
+        /// Keeps the link for the first member with its number, so that no handshake is broken off. The next message
+        /// dials again, as the present connection may lead to another incarnation.
+        /// </summary>
+        public Route Confirm(Member member)
+        {
+            Link.Renew();
+            return this with { Member = member };
+        }
     }
 }

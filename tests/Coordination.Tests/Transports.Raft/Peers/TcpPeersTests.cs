@@ -69,6 +69,27 @@ public sealed class TcpPeersTests
         Assert.Equal(2, log.Lines.Count(line => line.Id == EventIds.PeerConnected));
     }
 
+    /// <summary>The other replica would warn of a broken handshake whenever a cluster is founded.</summary>
+    [Fact]
+    public async Task A_connection_that_is_being_made_outlasts_the_first_members()
+    {
+        var dialling = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var (found, heard) = (new TaskCompletionSource<string?>(), new RecordingReceiver());
+        await using TcpPeers second = Start(2, heard);
+        await using TcpPeers first = Start(1, new RecordingReceiver(), find: _ =>
+        {
+            dialling.TrySetResult();
+            return found.Task.GetAwaiter().GetResult();
+        });
+        first.Send(2, new PeerMessage.Ping(1, 0, 1, true));
+        await dialling.Task;
+
+        first.Connect(new Membership([.. _members.Select(member => MemberAt(member.Id, member.Address))]));
+        found.SetResult(null);
+
+        Assert.Equal(new PeerMessage.Ping(1, 0, 1, true), await heard.First);
+    }
+
     /// <summary>The clock stands still, so a pause would drop it.</summary>
     [Fact]
     public async Task The_message_after_the_break_of_a_busy_connection_arrives()

@@ -49,7 +49,9 @@ internal sealed partial class SnapshotSender(
     private readonly Dictionary<byte, (long Index, long At)> _sent = [];
 
     // The requests for a new snapshot since the last transfer began. Each doubles the time until the next one.
+    // They are counted anew when the log's start moves: then writes have outdated the snapshots, and the disk works.
     private int _requests;
+    private long _logStart;
     private long _requestedAt;
     private LogPosition _loaded; // The last snapshot that was loaded to check it, and found whole.
     private volatile bool _isSending;
@@ -116,6 +118,8 @@ internal sealed partial class SnapshotSender(
             && time.GetElapsedTime(last.At) < PatienceAtEnd)
             Log.Outdated(logger, peer, last.Index, logStart);
 
+        if (logStart != _logStart)
+            (_logStart, _requests) = (logStart, 0);
         OutgoingSnapshot? resumed = _interrupted.Take(peer, logStart)?.Resume(term, _sizes.For(peer, term));
         if ((resumed ?? TryOpenNewest(peer, term, logStart, commit)) is not { } sending)
         {

@@ -1,5 +1,6 @@
 using Coordination.Testing;
 using Coordination.Transports.Raft.Replicas;
+using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -45,6 +46,29 @@ public sealed class LogTrimmingTests
     });
 
     [Fact]
+    public Task A_member_catches_up_soon_after_writes_have_outdated_each_snapshot_for_long() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartAsync(simulation);
+        (byte leader, byte absent) = (world.Leader, (byte)(world.Leader % 3 + 1));
+        await world.StopAsync(absent);
+        await CreateAsync(world, 3 * WritesPerTrim);
+        await using CoordinationClient writer = await world.ConnectAsync("steady writer", leader);
+        world.Start(absent, 1, 2, 3);
+        for (int i = 0; i < 350; i++)
+        {
+            await writer.SetAsync(ZPath.Root, new byte[WritesPerTrim * DataBytes]);
+            await world.PassAsync(100);
+        }
+
+        Assert.False(world.HasGotSnapshot(absent));
+        await world.PassAsync(5_000);
+
+        Assert.Equal(world.Replicas[leader].Ensemble.Digest, world.Replicas[absent].Ensemble.Digest);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task The_disk_keeps_trimmed_entries_for_the_next_start() => Simulation.RunAsync(1, async simulation =>
     {
         MemberWorld world = await StartAsync(simulation);
@@ -62,7 +86,12 @@ public sealed class LogTrimmingTests
     {
         var world = new MemberWorld(simulation)
         {
-            Snapshots = new SnapshotPolicy(EntriesKept: 0) { BytesPerTrim = WritesPerTrim * DataBytes },
+            Snapshots = new SnapshotPolicy(EntriesKept: 0)
+            {
+                BytesPerTrim = WritesPerTrim * DataBytes,
+                RoomForMembersBytes = 0,
+            },
+            WritesOn = new SlowSnapshots(simulation.TimeProvider),
         };
         await world.StartThreeAsync();
         await CreateAsync(world, 5 * WritesPerTrim);
@@ -74,5 +103,11 @@ public sealed class LogTrimmingTests
         await using CoordinationClient client = await world.ConnectAsync($"writer of {count}", world.Leader);
         for (int i = 0; i < count; i++)
             await client.CreateAsync("/z", new byte[DataBytes], CreateMode.PersistentSequential);
+    }
+
+    private sealed class SlowSnapshots(SimulatedTimeProvider time) : IWorkScheduler
+    {
+        public void Post(IThreadPoolWorkItem item) =>
+            time.Post(item, item is SnapshotTaker ? TimeSpan.FromSeconds(1) : TimeSpan.Zero);
     }
 }

@@ -34,6 +34,21 @@ public sealed class ReconfigurationTests
         await world.StopAllAsync();
     });
 
+    [Theory, InlineData(false), InlineData(true)]
+    public Task Clients_read_the_members_only_if_they_may_change_them(bool isAllowed) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { AllowsReconfiguration = isAllowed };
+        await world.StartThreeAsync();
+        await world.PassAsync(1_000);
+        await using CoordinationClient client = await world.ConnectAsync("reader", world.Leader);
+
+        string members = Encoding.UTF8.GetString((await client.GetConfigAsync()).Data.Span);
+
+        Assert.Equal(isAllowed, members.Contains("server.3=", StringComparison.Ordinal));
+        await world.StopAllAsync();
+    });
+
     [Fact]
     public Task All_members_may_be_named_at_once() => Simulation.RunAsync(2, async simulation =>
     {

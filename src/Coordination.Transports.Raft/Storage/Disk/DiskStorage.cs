@@ -20,13 +20,13 @@ internal sealed class DiskStorage(string root) : IStorage
     /// <summary>The scheduler that frees the room of deleted files.</summary>
     public IWorkScheduler Background { get; init; } = WorkScheduler.ThreadPool;
 
-    public long FreeBytes => FreeBytesIn(_root);
+    public long FreeBytes => FreeBytesIn(_root) ?? long.MaxValue;
 
     public static SafeFileHandle OpenHandle(string path, FileMode mode) =>
         File.OpenHandle(path, mode, FileAccess.ReadWrite, Shared);
 
-    /// <summary>Returns the free room on the disk of a directory, in bytes; 0 if it is unknown.</summary>
-    public static long FreeBytesIn(string directory)
+    /// <summary>Returns the free room on the disk of a directory, in bytes; null if it is unknown.</summary>
+    public static long? FreeBytesIn(string directory)
     {
         try
         {
@@ -34,7 +34,7 @@ internal sealed class DiskStorage(string root) : IStorage
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            return 0; // As for a network path on Windows.
+            return null; // As for a network path on Windows.
         }
     }
 

@@ -6,7 +6,7 @@ namespace Coordination.Transports.Raft.Storage;
 /// </summary>
 internal interface IStorage
 {
-    /// <summary>The free room of the disk in bytes; 0 if it is unknown.</summary>
+    /// <summary>The free room of the disk in bytes; <see cref="long.MaxValue"/> if it is unknown.</summary>
     long FreeBytes { get; }
 
     /// <summary>The full path of a name, for messages.</summary>

@@ -43,8 +43,10 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
         DataDirectory directory, RecoveredLog log, Action<string> leftOut, NewestSnapshot? newest, Membership? told)
     {
         RestoredTree? loaded = newest?.FindFor(log);
-        if (loaded is null)
+        if (newest is null || loaded is null)
             directory.Snapshots.Load(log, Try, leftOut);
+        else
+            directory.Snapshots.LeaveOut(newest.Skipped, (position, _) => newest.FaultOf(position), leftOut);
         if (loaded is not null)
             return loaded with { LogEnd = log.Last.Index };
 

@@ -61,34 +61,35 @@ internal sealed class SnapshotFiles(IStorage storage)
     /// <param name="leftOut">Called with the fault of each snapshot that the start can do without.</param>
     public LogPosition Load(RecoveredLog log, Loader tryLoad, Action<string>? leftOut = null)
     {
-        List<string> faults = [];
-        List<LogPosition> damaged = [];
+        List<Failure> failures = [];
         LogPosition loaded = default;
         foreach (LogPosition position in List().Where(log.Holds))
         {
-            if (Try(position, tryLoad, out bool isDamaged) is not { } fault)
+            if (Try(position, tryLoad) is not { } failure)
             {
                 loaded = position;
                 break;
             }
 
-            PassOver(position);
-            if (isDamaged)
-                damaged.Add(position);
-            faults.Add(fault);
+            failures.Add(failure);
         }
 
         if (loaded.Index > 0 || log.Start.Index == 0)
         {
-            faults.ForEach(fault => leftOut?.Invoke(fault));
-            damaged.ForEach(SetAside);
+            LeaveOut(failures, leftOut);
             return loaded;
         }
 
         throw new StorageException(StorageFault.Damaged,
             $"{storage.Locate(Directory)} holds no complete snapshot, and the log begins after that of entry "
-            + $"{log.Start.Index}. {string.Join(' ', faults)}".TrimEnd());
+            + $"{log.Start.Index}. {string.Join(' ', failures.Select(failure => failure.Fault))}".TrimEnd());
     }
+
+    /// <summary>
+    /// Treats the faulty ones of these snapshots as <see cref="Load"/> does. The caller has loaded an older one.
+    /// </summary>
+    public void LeaveOut(IEnumerable<LogPosition> newer, Loader tryLoad, Action<string> leftOut) =>
+        LeaveOut([.. newer.Select(position => Try(position, tryLoad)).OfType<Failure>()], leftOut);
 
     /// <summary>Returns a sentence with the file of a snapshot and its fault.</summary>
     public string Describe(LogPosition position, string fault) =>
@@ -138,19 +139,29 @@ internal sealed class SnapshotFiles(IStorage storage)
 
     private IEnumerable<LogPosition> ListAll() => storage.List(Directory).Select(Parse).OfType<LogPosition>();
 
-    private string? Try(LogPosition position, Loader tryLoad, out bool isDamaged)
+    private void LeaveOut(List<Failure> failures, Action<string>? leftOut)
     {
-        isDamaged = false;
+        foreach (Failure failure in failures)
+        {
+            PassOver(failure.Position);
+            leftOut?.Invoke(failure.Fault); // It may refuse the start. Then no file is renamed.
+        }
+
+        foreach (Failure failure in failures.Where(failure => failure.IsDamaged))
+            SetAside(failure.Position);
+    }
+
+    private Failure? Try(LogPosition position, Loader tryLoad)
+    {
         try
         {
             using IStorageFile? file = Open(position);
             string? fault = file is null ? "it is missing." : tryLoad(position, file);
-            isDamaged = file is not null && fault is not null;
-            return fault is null ? null : Describe(position, fault);
+            return fault is null ? null : new(position, Describe(position, fault), IsDamaged: file is not null);
         }
         catch (StorageException error) when (error.Fault == StorageFault.Failed)
         {
-            return error.Message;
+            return new(position, error.Message, IsDamaged: false);
         }
         catch (StorageException error) when (error.Fault == StorageFault.TooNew)
         {
@@ -170,4 +181,6 @@ internal sealed class SnapshotFiles(IStorage storage)
         && long.TryParse(term, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out long termValue)
             ? new LogPosition(indexValue, termValue)
             : null;
+
+    private sealed record Failure(LogPosition Position, string Fault, bool IsDamaged);
 }

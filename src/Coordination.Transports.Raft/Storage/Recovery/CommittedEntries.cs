@@ -33,7 +33,7 @@ internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<Se
             at--;
         var replay = new LogReplay(segments[at].State, capacity: 0);
         var following = new LogReplay(default, capacity: 0);
-        LogPosition taken = snapshot;
+        (LogPosition start, LogPosition taken) = (replay.State.Last, snapshot);
         byte[]? spare = null;
         for (Ahead<SegmentScan>? next = Begin(at, replay, spare); next is not null;)
         {
@@ -44,7 +44,7 @@ internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<Se
 
             long final = Math.Min(FinalIn(replay.State), last);
             next = final < last ? Begin(at, following.ContinueFrom(replay, final), spare) : null;
-            if (final > taken.Index && !TryTake(replay, ref taken, final, take))
+            if (final > taken.Index && !TryTake(replay, start, ref taken, final, take))
                 return false;
             (replay, following, spare) = (following, replay, segment.Bytes);
         }
@@ -55,13 +55,17 @@ internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<Se
     // The commit index may be ahead of the last entry: see LogRecovery.ToLog.
     private static long FinalIn(in LogState state) => Math.Min(state.HardState.Commit, state.Last.Index);
 
-    private static bool TryTake(LogReplay replay, ref LogPosition taken, long final, Action<ReadOnlyMemory<Entry>> take)
+    private static bool TryTake(
+        LogReplay replay, LogPosition start, ref LogPosition taken, long final, Action<ReadOnlyMemory<Entry>> take)
     {
         ReadOnlyMemory<Entry> entries = replay.Entries;
         long first = taken.Index + 1 - replay.FirstIndex;
 
-        // Only a snapshot from another replica has no entry of its own in the log.
-        if (first < 0 || (first == 0 ? replay.State.NewerSnapshot : entries.Span[(int)first - 1].Position) != taken)
+        // A snapshot has no entry of its own in the log if the log begins after it, or if another replica has sent it.
+        bool isContinued = first == 0
+            ? taken == start || taken == replay.State.NewerSnapshot || taken == replay.State.OlderSnapshot
+            : first > 0 && taken == entries.Span[(int)first - 1].Position;
+        if (!isContinued)
             return false;
         entries = entries.Slice((int)first, (int)(final - taken.Index));
         taken = entries.Span[^1].Position;

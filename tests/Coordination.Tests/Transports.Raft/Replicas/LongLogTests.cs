@@ -38,6 +38,49 @@ public sealed class LongLogTests
         Assert.InRange(tree.ReplayedBytes, (Znodes - (2 * Kept)) * DataBytes, 2 * Znodes * DataBytes);
     });
 
+    [Theory, InlineData(true), InlineData(false)]
+    public Task The_same_holds_if_the_newest_snapshot_is_damaged(bool isAlone) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        string name = DamageNewestSnapshot(world);
+        using DataDirectory directory = DataDirectory.Open(world.Disk, 1, new StorageOptions());
+        LogPosition older = directory.Snapshots.List()[1];
+        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, Seldom, isAlone));
+        List<string> faults = [];
+
+        using WriteAheadLog log = newest.OpenLog(out RecoveredLog recovered);
+        RestoredTree tree = RestoredTree.Load(directory, recovered, faults.Add, newest, told: null);
+
+        Assert.InRange(recovered.Entries.Count, Kept, 4 * Kept);
+        Assert.Equal(older.Index, tree.Stored.Index);
+        Assert.StartsWith($"disk:{name} is damaged: at offset", Assert.Single(faults));
+        Assert.Contains($"{name}.damaged", world.Disk.Files.Keys);
+    });
+
+    [Fact]
+    public Task The_same_holds_if_the_newest_snapshot_is_ahead_of_the_log() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest world = await FillAsync(simulation);
+        using DataDirectory directory = DataDirectory.Open(world.Disk, 1, new StorageOptions());
+        RestoredTree own = RestoredTree.Load(directory.Snapshots, directory.Snapshots.List()[0]);
+        var ahead = new LogPosition(10 * Znodes, 5);
+        using (SnapshotFileWriter file = directory.Snapshots.Create(ahead, isReceived: true))
+        {
+            file.Write((own.Header with { Position = ahead }).ToBytes());
+            Assert.True(file.TryWrite(own.Tree.Capture(), () => false));
+            file.Commit();
+        }
+
+        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, Seldom, isAlone: false));
+        using WriteAheadLog log = newest.OpenLog(out RecoveredLog recovered);
+        RestoredTree tree = RestoredTree.Load(directory, recovered, Assert.Fail, newest, told: null);
+
+        Assert.InRange(recovered.Entries.Count, Kept, 4 * Kept);
+        Assert.Equal(own.Stored, tree.Stored);
+    });
+
     [Theory]
     [InlineData(true, StorageWorld.SegmentBytes)]
     [InlineData(false, StorageWorld.SegmentBytes)]
@@ -58,15 +101,17 @@ public sealed class LongLogTests
     });
 
     [Theory]
-    [InlineData(true, 0, 3 * Kept)]
-    [InlineData(false, Znodes, 2 * Znodes)]
-    public Task Without_room_for_a_snapshot_a_member_keeps_the_log_for_the_others(bool isAlone, int least, int most) =>
-        Simulation.RunAsync(1, async simulation =>
+    [InlineData(true, long.MaxValue, 0, 3 * Kept)]
+    [InlineData(false, long.MaxValue, Znodes, 2 * Znodes)]
+    [InlineData(false, 30 * StorageWorld.SegmentBytes, Znodes / 4, Znodes / 2)]
+    public Task Without_room_for_a_snapshot_a_member_keeps_what_fits_for_the_others(
+        bool isAlone, long memory, int least, int most) => Simulation.RunAsync(1, async simulation =>
     {
         ReplicaUnderTest world = await FillAsync(simulation);
         world.Disk.FreeBytes = Znodes * DataBytes;
         using DataDirectory directory = DataDirectory.Open(world.Disk, 1, StorageWorld.Options());
-        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, Seldom, isAlone));
+        SnapshotPolicy policy = Seldom with { RoomForMembersBytes = memory };
+        NewestSnapshot newest = Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, policy, isAlone));
 
         using WriteAheadLog log = newest.OpenLog(out RecoveredLog recovered);
 
@@ -117,7 +162,11 @@ public sealed class LongLogTests
     {
         ReplicaUnderTest world = await FillAsync(simulation);
 
-        Assert.Equal(await DigestAsync(new SnapshotPolicy()), await DigestAsync(Seldom));
+        UInt128 expected = await DigestAsync(new SnapshotPolicy());
+
+        Assert.Equal(expected, await DigestAsync(Seldom));
+        DamageNewestSnapshot(world);
+        Assert.Equal(expected, await DigestAsync(Seldom));
 
         async Task<UInt128> DigestAsync(SnapshotPolicy policy)
         {
@@ -206,6 +255,14 @@ public sealed class LongLogTests
         Assert.Equal([1, 2], world.VotersOf(1));
         await world.StopAllAsync();
     });
+
+    private static string DamageNewestSnapshot(ReplicaUnderTest world)
+    {
+        string name = world.Disk.Files.Keys.Where(name => name.EndsWith(".snap", StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal).Last();
+        world.Disk.Files[name].Bytes[1_000] ^= 1;
+        return name;
+    }
 
     // The directory has snapshots, and after the newest one an entry for each of many znodes.
     private static async Task<ReplicaUnderTest> FillAsync(Simulation simulation)

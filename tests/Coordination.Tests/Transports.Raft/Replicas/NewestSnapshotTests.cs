@@ -6,7 +6,7 @@ using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
-/// <summary>A start keeps the entries before the newest snapshot only if it cannot use that snapshot.</summary>
+/// <summary>A start checks the entries before the newest snapshot, and uses them if that one is damaged.</summary>
 public sealed class NewestSnapshotTests
 {
     private const int Znodes = 200;
@@ -25,7 +25,7 @@ public sealed class NewestSnapshotTests
     });
 
     [Fact]
-    public Task If_it_is_damaged_the_whole_log_is_read() => Simulation.RunAsync(1, async simulation =>
+    public Task If_it_is_damaged_the_older_one_is_used() => Simulation.RunAsync(1, async simulation =>
     {
         ReplicaUnderTest world = await FillAsync(simulation);
         world.Disk.Files[NamesOf(world, ".snap")[^1]].Bytes[1_000] ^= 1;

@@ -68,6 +68,29 @@ public sealed class CommittedEntriesTests : IDisposable
     }
 
     [Fact]
+    public void An_installed_snapshot_is_continued_although_its_segment_names_a_newer_one()
+    {
+        Save(_directory.Snapshots, new LogPosition(40, 1));
+        _log.InstalledAt(new LogPosition(40, 1));
+        Append(41, 41, commit: 41);
+        TakeSnapshot(41);
+        Append(42, 70, commit: 70);
+
+        Assert.Equal(Describe(Entries(41, 60, bytes: EntryBytes)), Read(Find(), new LogPosition(40, 1), last: 60));
+    }
+
+    [Fact]
+    public void The_older_snapshot_is_continued_if_the_log_begins_right_after_it()
+    {
+        Append(1, 30, commit: 30);
+        LogPosition older = SegmentChain.Find(_directory).Segments[2].State.Last;
+        TakeSnapshot(older.Index);
+        TakeSnapshot(30);
+
+        Assert.Equal(Describe(Entries(older.Index + 1, 20, bytes: EntryBytes)), Read(Find(), older, last: 20));
+    }
+
+    [Fact]
     public void A_damaged_segment_ends_the_reading()
     {
         Append(1, 30, commit: 30);
@@ -98,6 +121,12 @@ public sealed class CommittedEntriesTests : IDisposable
 
     private void Append(long from, long to, long commit) =>
         _log.Append(new LogWrite(new HardState(1, 0, commit), null, Entries(from, to, bytes: EntryBytes)));
+
+    private void TakeSnapshot(long index)
+    {
+        Save(_directory.Snapshots, new LogPosition(index, 1));
+        _log.SnapshotAt(new LogPosition(index, 1));
+    }
 
     // New leaders replace the uncommitted end, which may be several segments long. Returns the final entries.
     private List<Entry> WriteAtRandom(SeededRandom random)

@@ -9,6 +9,9 @@ internal sealed record RaftConfig
     /// <summary>The default of <see cref="MostBytesKeptBehindSnapshot"/>.</summary>
     public const long DefaultBytesKeptBehindSnapshot = 64 << 20;
 
+    /// <summary>The default of <see cref="MostUnwrittenBytes"/>.</summary>
+    public const long DefaultUnwrittenBytes = 256 << 20;
+
     /// <summary>The default of <see cref="ElectionTicks"/>.</summary>
     public const int DefaultElectionTicks = 10;
 
@@ -35,6 +38,12 @@ internal sealed record RaftConfig
 
     /// <summary>The payload of uncommitted entries at which proposals are refused, in bytes. Default: 16 MiB.</summary>
     public long MostUncommittedBytes { get; init; } = 16 << 20;
+
+    /// <summary>
+    /// The memory of entries that wait for a leader's disk at which proposals wait too, in bytes. Faster members commit
+    /// without that disk, so the limits for uncommitted entries do not cover these. Default: 256 MiB.
+    /// </summary>
+    public long MostUnwrittenBytes { get; init; } = DefaultUnwrittenBytes;
 
     /// <summary>The greatest number of unanswered messages with entries per follower. Default: 64.</summary>
     public int MostMessagesInFlight { get; init; } = 64;

@@ -221,7 +221,11 @@ internal sealed class RaftCore
     {
         _state.Writes.Persisted(sequence);
         if (_state.Leading is { } leading)
+        {
             (leading.IndexOfDisk, leading.TicksOfDisk) = (_state.Log.LastIndex, 0);
+            HeldProposals.Release(_state, leading);
+        }
+
         Elections.Persisted(_state);
     }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Coordination.Ensemble;
+using Coordination.Raft;
 using Coordination.Raft.Members;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Replicas;
@@ -214,6 +215,9 @@ public sealed class RaftReplicaOptions : EnsembleOptions
 
     /// <summary>The limit of the pending commands in the <see cref="ReplicaLog"/>, in bytes.</summary>
     internal long PendingBytes { get; set; } = ReplicaLog.DefaultBytes;
+
+    /// <inheritdoc cref="RaftConfig.MostUnwrittenBytes" />
+    internal long UnwrittenBytes { get; set; } = RaftConfig.DefaultUnwrittenBytes;
 
     internal CommandWindow Window { get; set; } = new(CommandWindow.DefaultBytes);
 

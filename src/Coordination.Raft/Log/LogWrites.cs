@@ -44,10 +44,14 @@ internal sealed class LogWrites
         _stableTerm = other._stableTerm;
         _stableVote = other._stableVote;
         StableIndex = other.StableIndex;
+        PendingBytes = other.PendingBytes;
     }
 
     /// <summary>The last index that is durable: the log up to here survives a power loss.</summary>
     public long StableIndex { get; private set; }
+
+    /// <summary>The memory of the entries in the pending writes, in bytes.</summary>
+    public long PendingBytes { get; private set; }
 
     public bool HasVote(long term, byte vote) => _stableTerm == term && _stableVote == vote;
 
@@ -89,11 +93,13 @@ internal sealed class LogWrites
         HardState? changed = hasVote && hasLog || state == _written ? null : state;
         var append = new RaftOutput.Append(
             ++_sequence, changed, _snapshot, _truncateFrom, log.Slice(_writtenIndex + 1, log.LastIndex), thenSend);
+        long bytes = log.BytesBetween(_writtenIndex, log.LastIndex);
+        PendingBytes += bytes;
         _written = changed ?? _written;
         _writtenIndex = log.LastIndex;
         _truncateFrom = 0;
         _snapshot = null;
-        _underWay.Add(new Write(_sequence, _writtenIndex, state.Term, state.Vote));
+        _underWay.Add(new Write(_sequence, _writtenIndex, state.Term, state.Vote, bytes));
         return append;
     }
 
@@ -102,7 +108,7 @@ internal sealed class LogWrites
         RaftInvariantException.Require(sequence <= _sequence, "Only requested writes are persisted.");
         int done = 0;
         while (done < _underWay.Count && _underWay[done].Sequence <= sequence)
-            done++;
+            PendingBytes -= _underWay[done++].Bytes;
         if (done == 0)
             return;
 
@@ -129,5 +135,5 @@ internal sealed class LogWrites
     }
 
     // All entries up to LastIndex are in the log as they were written, or were before.
-    private readonly record struct Write(long Sequence, long LastIndex, long Term, byte Vote);
+    private readonly record struct Write(long Sequence, long LastIndex, long Term, byte Vote, long Bytes);
 }

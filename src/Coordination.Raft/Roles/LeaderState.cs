@@ -50,8 +50,11 @@ internal sealed class LeaderState(long firstIndex)
 
     public int TicksOfTransfer { get; set; }
 
-    /// <summary>Proposals that arrived during the handover.</summary>
+    /// <summary>See <see cref="HeldProposals"/>.</summary>
     public List<ReadOnlyMemory<Proposal>> Held => _held;
+
+    /// <summary>The number of proposals in <see cref="Held"/>.</summary>
+    public int HeldCount { get; set; }
 
     /// <summary>Adopts new members. The knowledge about remaining ones is kept.</summary>
     public void Follow(Membership members, byte self, long next)

@@ -58,17 +58,16 @@ internal static class Leading
     public static void Propose(CoreState state, ReadOnlyMemory<Proposal> proposals)
     {
         if (state.Leading is not { } leading)
-        {
             state.Tell(new RaftOutput.Refused(proposals, RefusalReason.NotLeader, state.Leader));
-            return;
-        }
+        else if (HeldProposals.MustWait(state, leading))
+            HeldProposals.Add(state, leading, proposals);
+        else
+            Append(state, leading, proposals);
+    }
 
-        if (leading.Successor != 0)
-        {
-            Transfers.Hold(state, leading, proposals);
-            return;
-        }
-
+    /// <summary>Appends the proposals that the log has room for, and refuses the others.</summary>
+    public static void Append(CoreState state, LeaderState leading, ReadOnlyMemory<Proposal> proposals)
+    {
         long first = state.Log.LastIndex + 1;
         int taken = 0;
         while (taken < proposals.Length && HasRoom(state, leading))

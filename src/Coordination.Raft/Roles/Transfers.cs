@@ -43,22 +43,7 @@ internal static class Transfers
     public static void GiveUp(CoreState state, LeaderState leading)
     {
         leading.Successor = 0;
-        ReadOnlyMemory<Proposal>[] held = leading.Held.ToArray();
-        leading.Held.Clear();
-        foreach (ReadOnlyMemory<Proposal> proposals in held)
-            Leading.Propose(state, proposals);
-    }
-
-    /// <summary>Holds proposals back, up to the limit of uncommitted ones.</summary>
-    public static void Hold(CoreState state, LeaderState leading, ReadOnlyMemory<Proposal> proposals)
-    {
-        int count = proposals.Length;
-        foreach (ReadOnlyMemory<Proposal> held in leading.Held)
-            count += held.Length;
-        if (count <= state.Config.MostUncommittedEntries)
-            leading.Held.Add(proposals);
-        else
-            state.Tell(new RaftOutput.Refused(proposals, RefusalReason.Busy, state.Self));
+        HeldProposals.Release(state, leading);
     }
 
     /// <summary>Stops leading, whether or not another member takes over.</summary>

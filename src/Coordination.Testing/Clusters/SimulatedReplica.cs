@@ -262,7 +262,7 @@ internal sealed class SimulatedReplica : ITransport
         if (_cluster.Mix.ShrinksWindows)
             options.Window = new CommandWindow(CommandWindow.LeastBytes << (3 * random.Fork("window").Next(3)));
         if (_cluster.Mix.TrimsLogs)
-            options.Snapshots = options.Snapshots with { BytesPerTrim = random.Fork("trim").Next(1, 8 << 10) };
+            DrawMemoryLimits(options, random.Fork("trim"));
         var storage = new StorageOptions
         {
             SegmentBytes = _cluster.SegmentBytes,
@@ -337,5 +337,15 @@ internal sealed class SimulatedReplica : ITransport
         _nextStart = null;
         Process = _cluster.Simulation.AddProcess(Process.TakeNextName(), Process);
         Start();
+    }
+
+    private static void DrawMemoryLimits(RaftReplicaOptions options, SeededRandom random)
+    {
+        options.Snapshots = options.Snapshots with
+        {
+            BytesPerTrim = random.Next(1, 8 << 10),
+            RoomForMembersBytes = 1 << random.Next(12, 24),
+        };
+        options.UnwrittenBytes = 1 << random.Next(12);
     }
 }

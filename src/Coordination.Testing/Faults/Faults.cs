@@ -204,7 +204,7 @@ public sealed class Faults
     /// <summary>Whether replicas let short writes wait and overtake each other, as they do with large ones.</summary>
     internal bool ShrinksWindows { get; set; }
 
-    /// <summary>Whether replicas drop entries from memory before a snapshot has them, as with little memory.</summary>
+    /// <summary>Whether replicas limit the entries in their memory, as they do with a small heap.</summary>
     internal bool TrimsLogs { get; set; }
 
     /// <summary>Whether the damage before a replacement is a sector in the wrong place, not a flipped bit.</summary>

@@ -19,6 +19,7 @@ internal static class FirstCore
             MostBytesKeptBehindSnapshot = options.Snapshots.BytesKept,
             MostBytesKeptForMembers = options.Snapshots.BytesKeptForMembers,
             RoomForMembersBytes = options.Snapshots.RoomForMembersBytes,
+            MostUnwrittenBytes = options.UnwrittenBytes,
             IsAlone = isAlone,
 
             // ReplicaLog limits the pending commands of each replica's own clients instead. See CommitStall too.

@@ -30,6 +30,7 @@ internal readonly record struct MemoryShares(long Bytes)
     {
         options.PendingBytes = Math.Min(options.PendingBytes, Math.Max(LeastPendingBytes, Bytes / 8));
         options.BacklogBytes = Math.Min(options.BacklogBytes, Bytes / 8);
+        options.UnwrittenBytes = Math.Min(options.UnwrittenBytes, Bytes / 8);
         SnapshotPolicy usual = options.Snapshots;
         options.Snapshots = usual with
         {

@@ -50,6 +50,7 @@ internal sealed class RaftRun
             MostBytesPerMessage = bytes,
             EntriesKeptBehindSnapshot = _keptEntries,
             MostUncommittedEntries = 50,
+            MostUnwrittenBytes = seed % 4 == 0 ? 100 : RaftConfig.DefaultUnwrittenBytes,
             MostEntriesBehindToVote = 20,
         });
     }

@@ -23,6 +23,7 @@ public sealed class MemorySharesTests
 
         Assert.Equal(segment << 20, shares.SegmentBytes);
         Assert.Equal((pending << 20, backlog << 20), (options.PendingBytes, options.BacklogBytes));
+        Assert.Equal(backlog << 20, options.UnwrittenBytes);
         Assert.Equal((log << 20, log << 20), (options.Snapshots.Bytes, options.Snapshots.BytesKept));
         Assert.InRange((2 * options.Snapshots.BytesPerTrim) + options.Snapshots.BytesKept, 1, shares.Bytes / 8);
         Assert.Equal(shares.Bytes / 8, options.Snapshots.RoomForMembersBytes);

@@ -128,11 +128,12 @@ public sealed class SimulatedProcess
     /// Pauses the process from its next item on, as a garbage collection, a debugger or a moving virtual machine does.
     /// Its clock goes on. Everything that was due during the pause runs right after it.
     /// </summary>
+    /// <param name="time">The length of the pause; <see cref="Timeout.InfiniteTimeSpan"/> for no end.</param>
     public void Pause(TimeSpan time)
     {
+        time = time.Finite();
         ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.Zero);
         _kernel.CheckThread(Name);
-        time = time.Finite();
         PausedUntilTicks = Math.Max(PausedUntilTicks, _kernel.NowTicks + time.Ticks);
         Simulation.Journal.Add(this, FaultKind.Pause, time);
         _kernel.Tell(Name, "is paused until", new TimeSpan(PausedUntilTicks).ToString());

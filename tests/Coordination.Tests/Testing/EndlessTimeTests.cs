@@ -30,13 +30,16 @@ public sealed class EndlessTimeTests
         await simulation.RunUntilQuietAsync();
     }, new SimulationOptions { ClockDriftPpm = driftPpm });
 
-    [Fact]
-    public Task An_endless_pause_does_not_end() => Simulation.RunAsync(1, async simulation =>
+    [Theory]
+    [InlineData(InfiniteTicks)]
+    [InlineData(long.MaxValue)]
+    public Task An_endless_pause_does_not_end(long ticks) => Simulation.RunAsync(1, async simulation =>
     {
         SimulatedProcess paused = simulation.Spawn("a", async one => await one.TimeProvider.DelayAsync(2 * Second));
         await simulation.TimeProvider.DelayAsync(Second);
 
-        paused.Pause(TimeSpan.MaxValue);
+        Assert.Throws<ArgumentOutOfRangeException>("time", () => paused.Pause(-Second));
+        paused.Pause(new TimeSpan(ticks));
         await simulation.TimeProvider.DelayAsync(100 * Second);
 
         Assert.False(paused.HasEnded);

@@ -91,8 +91,22 @@ internal static class CompareCommand
 
         bool isMet = true;
         foreach (IComparison comparison in comparisons)
-            isMet &= await comparison.RunAsync(context);
+            isMet &= await RunOneAsync(comparison, context);
         return isMet ? 0 : 1;
+    }
+
+    private static async Task<bool> RunOneAsync(IComparison comparison, ComparisonContext context)
+    {
+        try
+        {
+            return await comparison.RunAsync(context);
+        }
+        catch (IOException error)
+        {
+            // A server may drop a connection under load. The other comparisons start their own servers.
+            await Console.Error.WriteLineAsync($"{comparison.Name} failed: {error.Message}");
+            return false;
+        }
     }
 
     private static IDisposable FillWithZnodes(LoadServer server) => Filling.Znodes(server.EndPoint, 1_000_000);

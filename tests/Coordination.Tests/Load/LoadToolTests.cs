@@ -47,6 +47,20 @@ public sealed class LoadToolTests
     }
 
     [Fact]
+    public async Task A_comparison_with_an_IO_error_fails_and_the_next_one_runs()
+    {
+        string noFolder = typeof(LoadToolTests).Assembly.Location;
+
+        SampleRun run = await SampleRun.OfBenchmarkAsync(
+            Tool, TestContext.Current.CancellationToken,
+            "compare", "--only", "start,restart-filled", "--zk-data", noFolder);
+
+        Assert.Equal(1, run.ExitCode);
+        Assert.Contains("start failed: ", run.Errors, StringComparison.Ordinal);
+        Assert.Contains("restart-filled failed: ", run.Errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_cache_is_filled_and_follows_without_an_error()
     {
         TestScale.SkipIfQuick();

@@ -12,6 +12,9 @@ public sealed class OutageTests
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
     private static readonly ServiceInstance One = new() { Name = "orders", Address = "a", Id = "a" };
 
+    private readonly OutageGrace _grace = new();
+    private readonly Roster _roster = new(new ResolverOptions());
+
     [Theory]
     [InlineData(10)]
     [InlineData(60)] // The resolver's own session outlives the outage.
@@ -75,32 +78,40 @@ public sealed class OutageTests
     public void Who_goes_is_kept_only_after_an_outage_that_can_have_ended_its_session(
         double cutOffAt, double connectedAt, double goneAt, bool isKept)
     {
-        var grace = new OutageGrace();
-        grace.Change(old: null, One, TimeSpan.Zero);
+        Change(old: null, One, TimeSpan.Zero);
         if (cutOffAt < goneAt)
-            grace.Note(ConnectionState.Suspended, cutOffAt * Second);
+            _grace.Note(ConnectionState.Suspended, cutOffAt * Second);
         if (connectedAt < goneAt)
         {
-            grace.Note(ConnectionState.Lost, connectedAt * Second);
-            grace.Note(ConnectionState.Connected, connectedAt * Second);
+            _grace.Note(ConnectionState.Lost, connectedAt * Second);
+            _grace.Note(ConnectionState.Connected, connectedAt * Second);
         }
 
-        Assert.Equal(isKept, grace.Change(One, now: null, goneAt * Second) is null);
-        Assert.Empty(grace.EndIfDue(goneAt * Second));
+        Change(One, now: null, goneAt * Second);
+
+        Assert.Empty(_grace.EndIfDue(goneAt * Second));
+        Assert.Equal(isKept ? One : null, _roster.Choose(key: null, goneAt * Second)?.Instance);
     }
 
     [Theory, InlineData(true), InlineData(false)]
     public void An_instance_that_has_registered_again_is_kept_only_in_another_outage(bool isCutOffAgain)
     {
-        var grace = new OutageGrace();
         ServiceInstance again = One with { FencingToken = 2 };
-        grace.Change(old: null, One, TimeSpan.Zero);
-        grace.Note(ConnectionState.Suspended, 1 * Second);
-        grace.Note(ConnectionState.Connected, 20 * Second);
-        grace.Change(One, again, 21 * Second);
+        Change(old: null, One, TimeSpan.Zero);
+        _grace.Note(ConnectionState.Suspended, 1 * Second);
+        _grace.Note(ConnectionState.Connected, 20 * Second);
+        Change(One, again, 21 * Second);
         if (isCutOffAgain)
-            grace.Note(ConnectionState.Suspended, 22 * Second);
+            _grace.Note(ConnectionState.Suspended, 22 * Second);
 
-        Assert.Equal(isCutOffAgain, grace.Change(again, now: null, 23 * Second) is null);
+        Change(again, now: null, 23 * Second);
+
+        Assert.Equal(isCutOffAgain ? again : null, _roster.Choose(key: null, 23 * Second)?.Instance);
+    }
+
+    private void Change(ServiceInstance? old, ServiceInstance? now, TimeSpan time)
+    {
+        if (_grace.Change(old, now, time) is { } change)
+            _roster.Change(change.Old, change.Now, time);
     }
 }

@@ -42,5 +42,11 @@ internal sealed partial class PeriodicCleanup
             LogLevel.Warning,
             "Ensemble {Ensemble} gets more writes than its log can take. Clients disconnected: {Disconnected}.")]
         public static partial void Overloaded(ILogger logger, string ensemble, long disconnected);
+
+        [LoggerMessage(
+            EventIds.FullHeap,
+            LogLevel.Warning,
+            "Ensemble {Ensemble} had no memory for a request: the heap is full. Clients disconnected: {Disconnected}.")]
+        public static partial void FullHeap(ILogger logger, string ensemble, long disconnected);
     }
 }

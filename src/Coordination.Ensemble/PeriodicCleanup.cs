@@ -66,6 +66,7 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
         _refusals.Clear();
         bool wasPaused;
         long writers;
+        long withoutMemory;
         EnsembleConnection? woken;
         lock (_state.Gate)
         {
@@ -79,7 +80,8 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
             while (_state.Tree.TryTakeQuotaWarning(out QuotaWarning warning))
                 _quotas.Add(warning);
             _state.Refusals.TakeDue(_refusals);
-            writers = _state.Refusals.TakeDueWriters();
+            writers = _state.Refusals.Writers.TakeDue();
+            withoutMemory = _state.Refusals.WithoutMemory.TakeDue();
             _state.Pings.Tick();
             woken = _state.TakeWoken();
         }
@@ -94,6 +96,8 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
             Log.TooMany(_logger, what, most, count);
         if (writers > 0)
             Log.Overloaded(_logger, _state.Options.Name, writers);
+        if (withoutMemory > 0)
+            Log.FullHeap(_logger, _state.Options.Name, withoutMemory);
         foreach (ServedSession[] batch in _due.Chunk(CoordinationEnsemble.LargestBatch))
             Expire(batch);
     }

@@ -62,12 +62,29 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         if (typeof(T) == typeof(PingRequest) && connection is { RemembersAnswers: true, Phase: ConnectionPhase.Open }
             && (HasWritesInLog || !TakesNext))
             State.Pings.Add(connection, header.Xid);
-        if (TakesNext)
-            Take(header, request);
-        else if ((_parked?.Count ?? 0) < State.Options.Limits.Waiting)
-            (_parked ??= new()).Enqueue(new WaitingRequest<T>(header, request));
-        else
-            connection.Close(CloseReason.Disconnected);
+        try
+        {
+            if (TakesNext)
+                Take(header, request);
+            else if ((_parked?.Count ?? 0) < State.Options.Limits.Waiting)
+                (_parked ??= new()).Enqueue(new WaitingRequest<T>(header, request));
+            else
+                connection.Close(CloseReason.Disconnected);
+        }
+        catch (OutOfMemoryException)
+        {
+            OnFullHeap();
+        }
+    }
+
+    /// <summary>
+    /// A request has broken off for lack of memory, so it will get no answer, and no later one may take effect. Its
+    /// client repeats them on a new connection. The application may have filled the heap only for a moment.
+    /// </summary>
+    public void OnFullHeap()
+    {
+        State.Refusals.WithoutMemory.Add();
+        connection.Close(CloseReason.Disconnected);
     }
 
     public void Take<T>(in RequestHeader header, in T request)
@@ -245,7 +262,14 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
 
             _pending.Dequeue();
             _pendingBytes -= next.Bytes;
-            next.Answer(this);
+            try
+            {
+                next.Answer(this);
+            }
+            catch (OutOfMemoryException)
+            {
+                OnFullHeap();
+            }
         }
 
         ReleaseParked();
@@ -262,7 +286,14 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         {
             if (PlantedBugs.IsOn(PlantedBugs.ParkedOutOfTurn) && _parked.Count > 1)
                 _parked.Enqueue(_parked.Dequeue());
-            _parked.Dequeue().Take(this);
+            try
+            {
+                _parked.Dequeue().Take(this);
+            }
+            catch (OutOfMemoryException)
+            {
+                OnFullHeap();
+            }
         }
     }
 

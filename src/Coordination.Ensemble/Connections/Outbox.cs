@@ -53,12 +53,12 @@ internal sealed class Outbox(EventBudget budget)
 
     public void Add(in OutboundItem item)
     {
+        if (Count == _filling.Length)
+            Array.Resize(ref _filling, Math.Max(1, 2 * Count)); // First: a full heap must not leave it counted.
         if (item.Body is WatchEvent)
             CountEvents(1, item.Bytes);
         else if (item.IsAnswer)
             AnswerBytes += item.Bytes;
-        if (Count == _filling.Length)
-            Array.Resize(ref _filling, Math.Max(1, 2 * Count));
         _filling[Count++] = item;
         if (PlantedBugs.IsOn(PlantedBugs.EventAfterAnswer) && Count > 1 && _filling[Count - 2].Body is WatchEvent)
             (_filling[Count - 1], _filling[Count - 2]) = (_filling[Count - 2], _filling[Count - 1]);

@@ -14,19 +14,12 @@ internal sealed class Refusals(TimeProvider time)
 
     private readonly RareLine _line = new(time, RareLine.Usual);
     private readonly Dictionary<(string What, UInt128? Address), (long Most, long Count)> _refused = [];
-    private readonly RareLine _writersLine = new(time, RareLine.Usual);
-    private long _writers;
 
-    /// <summary>Counts a third-party client that was disconnected, because the log had no room for its write.</summary>
-    public void AddWriter() => _writers++;
+    /// <summary>The third-party clients that were disconnected, because the log had no room for a write.</summary>
+    public RareCount Writers { get; } = new(time);
 
-    /// <summary>Takes the number of these clients if it is to be logged now; otherwise returns 0.</summary>
-    public long TakeDueWriters()
-    {
-        long due = _writers > 0 && _writersLine.IsDue(out _) ? _writers : 0;
-        _writers -= due;
-        return due;
-    }
+    /// <summary>The clients that were disconnected, because the heap had no room for a request.</summary>
+    public RareCount WithoutMemory { get; } = new(time);
 
     /// <summary>Counts a client that was refused at the limit of sessions.</summary>
     public void AddSession(long most) => Add(("sessions", null), most);

@@ -34,6 +34,16 @@ internal sealed class IndexedSet<T> : IReadOnlyList<T>
         return true;
     }
 
+    /// <summary>Moves a member to the end of a set; false if it is in no set. It stays if the heap is full.</summary>
+    public bool TryMove(T member, IndexedSet<T> to)
+    {
+        to._members.EnsureCapacity(to.Count + 1);
+        if (!Remove(member))
+            return false;
+        to.Add(member);
+        return true;
+    }
+
     public IEnumerator<T> GetEnumerator() => _members.GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();

@@ -113,7 +113,7 @@ internal static class RequestRouter
     /// <summary>Disconnects a third-party client, because the log has no room for its request.</summary>
     public static void SendAway(EnsembleConnection writer)
     {
-        writer.State.Refusals.AddWriter();
+        writer.State.Refusals.Writers.Add();
         writer.Close(CloseReason.Disconnected);
     }
 

@@ -61,7 +61,7 @@ internal sealed class Handshakes(ServingState state)
             ? new CreateSessionRequest(fresh, Granted(request.TimeoutMs), replica, remembers)
             : new AttachSessionRequest(request.Session, request.Password, replica);
         Command command = ServingState.CommandOf(body);
-        if (state.TryCommit(command, connection, out Answer<Response> answer))
+        if (TryCommit(command, connection, out Answer<Response> answer))
             state.Sessions.OnApplied(command, answer, connection);
     }
 
@@ -121,5 +121,19 @@ internal sealed class Handshakes(ServingState state)
         TimeSpan shortest = state.Options.MinSessionTimeout;
         TimeSpan longest = state.Options.MaxSessionTimeout;
         return Math.Clamp(askedMs, (int)shortest.TotalMilliseconds, (int)longest.TotalMilliseconds);
+    }
+
+    private bool TryCommit(in Command command, EnsembleConnection connection, out Answer<Response> answer)
+    {
+        try
+        {
+            return state.TryCommit(command, connection, out answer);
+        }
+        catch (OutOfMemoryException)
+        {
+            connection.Requests.OnFullHeap();
+            answer = default;
+            return false;
+        }
     }
 }

@@ -34,7 +34,8 @@ internal sealed class SessionExpiry(int tickMs)
             session.TimeoutTicks /= 2;
         session.HeardTick = _now;
         MarkHeard(session);
-        Put(session);
+        session.Bucket = BucketOf(session, _now);
+        _buckets[session.Bucket].Add(session);
         Count++;
     }
 
@@ -49,8 +50,8 @@ internal sealed class SessionExpiry(int tickMs)
     {
         if (session.IsHeard)
             return;
+        _heard.Add(session); // First: if the heap is full, nothing would clear the flag.
         session.IsHeard = true;
-        _heard.Add(session);
     }
 
     /// <summary>
@@ -111,11 +112,9 @@ internal sealed class SessionExpiry(int tickMs)
         {
             if (!session.IsHeard)
                 continue; // It was made due since, or is heard later.
-            session.IsHeard = false;
-            bool isSooner = session.HeardTick > _now;
-            session.HeardTick = _now;
-            if (isSooner && _buckets[session.Bucket].Remove(session))
-                Put(session);
+            if (session.HeardTick > _now)
+                Move(session, _now);
+            (session.IsHeard, session.HeardTick) = (false, _now);
         }
 
         _heard.Clear();
@@ -134,23 +133,17 @@ internal sealed class SessionExpiry(int tickMs)
                 session.HeardTick = _now;
             }
 
-            bucket.Remove(session);
-            Put(session);
+            Move(session, session.HeardTick);
         }
     }
 
     private void Move(ServedSession session, long heardTick)
     {
-        if (!_buckets[session.Bucket].Remove(session))
-            return;
-        session.IsHeard = false;
-        session.HeardTick = heardTick;
-        Put(session);
+        int bucket = BucketOf(session, heardTick);
+        if (_buckets[session.Bucket].TryMove(session, _buckets[bucket]))
+            (session.Bucket, session.IsHeard, session.HeardTick) = (bucket, false, heardTick);
     }
 
-    private void Put(ServedSession session)
-    {
-        session.Bucket = (int)((session.HeardTick + session.TimeoutTicks) & (Buckets - 1));
-        _buckets[session.Bucket].Add(session);
-    }
+    private static int BucketOf(ServedSession session, long heardTick) =>
+        (int)((heardTick + session.TimeoutTicks) & (Buckets - 1));
 }

@@ -13,16 +13,17 @@ internal sealed class CatchUpGroup(ServingState state, List<WatchCatchUp> member
 
     void IThreadPoolWorkItem.Execute()
     {
-        _replay ??= new ChangeReplay(state, [.. members.Select(static member => member.Missed)]);
-        _replay.Match();
+        bool isMatched = TryMatch();
         CatchUpGroup? next;
         EnsembleConnection? woken;
         lock (state.Gate)
         {
-            if (members[_ended] is { IsAwaited: true, Missed.NeedsLog: true } && !_replay.IsShort)
-                _replay.Read(state.Options.ReplayedAtOnce);
-            else
-                members[_ended++].End(_replay);
+            if (!isMatched || !TryContinue(_replay!)) // Not null: it has matched.
+            {
+                while (_ended < members.Count)
+                    members[_ended++].OnFullHeap();
+            }
+
             next = _ended < members.Count ? this : state.CatchUps.TakeNext();
             woken = state.TakeWoken();
         }
@@ -30,5 +31,40 @@ internal sealed class CatchUpGroup(ServingState state, List<WatchCatchUp> member
         state.Wake(woken);
         if (next is not null)
             state.Deliveries.Post(next);
+    }
+
+    // Both steps collect up to a million events, and return false if the heap is full.
+    private bool TryMatch()
+    {
+        try
+        {
+            _replay ??= new ChangeReplay(state, [.. members.Select(static member => member.Missed)]);
+            _replay.Match();
+            return true;
+        }
+        catch (OutOfMemoryException)
+        {
+            return false;
+        }
+    }
+
+    private bool TryContinue(ChangeReplay replay)
+    {
+        try
+        {
+            if (members[_ended] is { IsAwaited: true, Missed.NeedsLog: true } && !replay.IsShort)
+            {
+                replay.Read(state.Options.ReplayedAtOnce);
+                return true;
+            }
+
+            members[_ended].End(replay);
+            _ended++;
+            return true;
+        }
+        catch (OutOfMemoryException)
+        {
+            return false;
+        }
     }
 }

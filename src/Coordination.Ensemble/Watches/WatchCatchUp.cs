@@ -76,6 +76,14 @@ internal sealed class WatchCatchUp
         Missed.GiveUp(); // The replay may go on for others.
     }
 
+    /// <inheritdoc cref="EnsembleConnectionRequests.OnFullHeap" />
+    public void OnFullHeap()
+    {
+        Missed.GiveUp();
+        if (IsAwaited)
+            _connection.Requests.OnFullHeap();
+    }
+
     // A client that has seen nothing has missed what there was since the beginning.
     private static Zxid SeenBy(ServingState state, in SetWatchesRequest request) =>
         request.RelativeZxid == Zxid.None ? state.Tree.Begin : request.RelativeZxid;

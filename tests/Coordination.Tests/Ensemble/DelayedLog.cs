@@ -27,10 +27,14 @@ internal sealed class DelayedLog(SteppedTime time) : ICommandLog
     /// <summary>Whether commands cannot be encoded, as if a list of the application threw.</summary>
     public bool Throws { get; set; }
 
+    /// <summary>The number of commands and syncs that fail next, as if the heap were full.</summary>
+    public int WithoutMemory { get; set; }
+
     public bool TryOrder(in Command command, object? origin, out Zxid zxid, out long timeMs)
     {
         if (Throws)
             throw new InvalidOperationException("The list was changed.");
+        RequireMemory();
         _proposed.Enqueue((command, origin));
         (zxid, timeMs) = (Zxid.None, 0);
         return false;
@@ -38,6 +42,7 @@ internal sealed class DelayedLog(SteppedTime time) : ICommandLog
 
     public bool TrySync(object origin)
     {
+        RequireMemory();
         _syncs.Enqueue(origin);
         return false;
     }
@@ -116,5 +121,13 @@ internal sealed class DelayedLog(SteppedTime time) : ICommandLog
         (Command Command, object? Origin)[] all = [.. _proposed];
         _proposed.Clear();
         return all;
+    }
+
+    private void RequireMemory()
+    {
+        if (WithoutMemory == 0)
+            return;
+        WithoutMemory--;
+        throw new InsufficientMemoryException(); // .NET throws its base class.
     }
 }

@@ -34,6 +34,7 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
     private WireDialect _dialect;
     private PeerLimits _limits;
     private CloseReason _why = CloseReason.Unreachable;
+    private bool _isBroken; // A request could not be written.
     private volatile bool _isOver;
 
     public ClientConnection(TcpTransport transport, HostAddress host, AddressFinder find, IConnectionSink sink)
@@ -80,7 +81,7 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
         SendBuffer sends;
         lock (_gate)
         {
-            if (_isOver)
+            if (_isOver || _isBroken)
                 return; // It stays unanswered. OnClosed tells the client.
             if (_sends is null)
             {
@@ -120,9 +121,7 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
             _connecting.Set();
         }
 
-        // Closing a socket that blocks a thread waits for that thread, and the caller may be the one thread that the
-        // heartbeats of all clients need.
-        WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(Close));
+        CloseSoon(failure: null);
     }
 
     public void Pump()
@@ -157,11 +156,15 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
         }
     }
 
-    private void Close()
+    // Closing a socket that blocks a thread waits for that thread, and the caller may be the one thread that the
+    // heartbeats of all clients need.
+    private void CloseSoon(Exception? failure) => WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(() =>
     {
         _disposing.Cancel();
         _stream?.Dispose();
-    }
+        if (failure is not null)
+            Log.Failed(_transport.Logger, failure, _host);
+    }));
 
     private async Task EndAsync()
     {
@@ -298,15 +301,25 @@ internal sealed partial class ClientConnection : ITransportConnection, ISendOwne
         JuteWriter writer = _sends!.Writer; // Not null: the caller has checked.
         var entry = new ClientConnectionRequests.Entry(header.Xid, AskedRequest.Of(_dialect, request));
         int start = writer.Length;
-        int bytes = RequestWriter.Write(writer, _dialect, header, request);
-        if (bytes <= _limits.MaxRequestBytes)
+        try
         {
-            _asked.Add(entry);
-            return;
-        }
+            int bytes = RequestWriter.Write(writer, _dialect, header, request, _limits.MaxRequestBytes);
+            if (bytes <= _limits.MaxRequestBytes)
+            {
+                _asked.Add(entry);
+                return;
+            }
 
-        writer.Truncate(start);
-        _asked.Refuse(entry, CallFailures.RequestTooLong(bytes, _limits.MaxRequestBytes), writer, _dialect);
+            writer.Truncate(start);
+            _asked.Refuse(entry, CallFailures.RequestTooLong(bytes, _limits.MaxRequestBytes), writer, _dialect);
+        }
+        catch (OutOfMemoryException error)
+        {
+            // No later request may take effect without this one. The client treats them as after any lost connection.
+            _isBroken = true;
+            writer.Truncate(start);
+            CloseSoon(error);
+        }
     }
 
     /// <summary>Passes answers and events to the client, until the connection ends.</summary>

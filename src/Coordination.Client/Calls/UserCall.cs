@@ -95,8 +95,16 @@ internal sealed class UserCall<T, R, TOut> : Call, IValueTaskSource<TOut>, IThre
 
     public override void Answer(in Answer<Response> answer, long eventsBefore)
     {
-        if (_arming is { } arming)
-            arming.Answered(answer, _path);
+        try
+        {
+            _arming?.Answered(answer, _path);
+        }
+        catch (OutOfMemoryException error)
+        {
+            Decide(error); // The table of watches could not grow. Nothing else would end this call.
+            return;
+        }
+
         _answer = answer;
         _eventsBefore = eventsBefore;
         EndTrace(answer.Code);

@@ -162,7 +162,7 @@ internal sealed class WatchStream(
             return true;
         }
 
-        if (_held.Count == _mostBuffered)
+        if (_held.Count == _mostBuffered || (_held.Count > 0 && !_held.TryReserve(1)))
         {
             _lastDropped = held.Change;
             Miss(_held[0].Change.Zxid is { } dropped ? new Zxid(dropped.Value - 1) : null);
@@ -191,22 +191,26 @@ internal sealed class WatchStream(
         }
 
         if (_next is null || (_later?.Count ?? 0) + 1 < _mostBuffered)
-        {
             Append(change);
-            return;
-        }
-
-        // The reader is too slow: one event replaces all that wait, this one included.
-        _later?.Clear();
-        _next = Overflow(change);
+        else
+            Coalesce(change);
     }
 
     private void Append(WatchEvent change)
     {
         if (_next is null)
             _next = change;
+        else if ((_later ??= new()).TryReserve(1))
+            _later.Enqueue(change);
         else
-            (_later ??= new Queue<WatchEvent>()).Enqueue(change);
+            Coalesce(change);
+    }
+
+    // The reader is too slow, or the heap is full: one event replaces all that wait, this one included.
+    private void Coalesce(WatchEvent change)
+    {
+        _later?.Clear();
+        _next = Overflow(change);
     }
 
     private WatchEvent Overflow(WatchEvent newest) =>

@@ -49,7 +49,7 @@ internal sealed class CacheRange(ZPath root, CacheScope scope, Func<ZPath, bool>
         {
             return filter(path);
         }
-        catch (Exception failure)
+        catch (Exception failure) when (failure is not OutOfMemoryException)
         {
             throw new FilterFailedException(failure);
         }

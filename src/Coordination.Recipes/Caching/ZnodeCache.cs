@@ -19,8 +19,8 @@ namespace Coordination.Recipes.Caching;
 /// a quorum, if it accepts one. The snapshot may be old then.</para>
 /// <para>If the znode is missing the cache is empty. It fills when the znode is created, and empties when it is
 /// deleted. A znode that the client may not read is left out with all below it, and read again when it changes. If the
-/// client loses the right to read the root, or the tree grows beyond the options, the last snapshot stays,
-/// <see cref="Failure"/> tells the reason, and the cache tries again.</para>
+/// client loses the right to read the root, the tree grows beyond the options, or the heap is full, the last snapshot
+/// stays, <see cref="Failure"/> tells the reason, and the cache tries again.</para>
 /// <para>If znodes keep changing or vanishing before they are read, no moment may be known completely. The last
 /// snapshot then stays, and after 10 s <see cref="Failure"/> says so. <see cref="CacheOptions.MixAfter"/> lets the
 /// cache go on instead.</para>
@@ -70,7 +70,7 @@ public sealed partial class ZnodeCache : IAsyncDisposable
 
     /// <summary>
     /// The reason why the cache does not follow the ensemble at present; null while it does. An exception of
-    /// <see cref="CacheOptions.Filter"/> ends the cache, and is thrown to all that watch it.
+    /// <see cref="CacheOptions.Filter"/> ends the cache, and is thrown to all that watch it. A full heap does not.
     /// </summary>
     public Exception? Failure => Volatile.Read(ref _failure);
 
@@ -188,6 +188,11 @@ public sealed partial class ZnodeCache : IAsyncDisposable
         catch (Exception refused) when (refused is RequestRejectedException or OutcomeUnknownException)
         {
             return refused;
+        }
+        catch (OutOfMemoryException full)
+        {
+            _fold.Forget(); // This frees a listing. The application may have filled the heap only for a moment.
+            return full;
         }
     }
 

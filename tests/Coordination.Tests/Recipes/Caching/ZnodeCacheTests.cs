@@ -121,6 +121,23 @@ public sealed class ZnodeCacheTests
     }
 
     [Fact]
+    public void It_follows_again_after_the_heap_was_full()
+    {
+        bool isFull = false;
+        ZnodeCache cache = Start(
+            "/app", new CacheOptions { Filter = _ => isFull ? throw new InsufficientMemoryException() : true });
+        isFull = true;
+        Create("/app/c", "4");
+        Assert.IsType<InsufficientMemoryException>(cache.Failure);
+
+        isFull = false;
+        _world.Clock.PassMs(1_000);
+
+        Assert.Null(cache.Failure);
+        Assert.Equal("/app=0 /app/a=1 /app/a/x=2 /app/b=3 /app/c=4", Text(cache.Current));
+    }
+
+    [Fact]
     public void What_one_transaction_changes_is_one_change_with_the_old_and_the_new_data()
     {
         ZnodeCache cache = Start("/app");

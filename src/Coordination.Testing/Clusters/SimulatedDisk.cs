@@ -27,6 +27,9 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
     /// <summary>Whether no file or directory can be opened, because the process has used up its file handles.</summary>
     public bool LacksHandles { get; set; }
 
+    /// <summary>Whether the writes of snapshots fail as if the heap were full.</summary>
+    public bool SnapshotsLackMemory { get; set; }
+
     /// <summary>Called when an operation ends the process.</summary>
     public Action? Stopped { get; init; }
 
@@ -273,6 +276,8 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
 
         public void Write(long offset, ReadOnlySpan<byte> bytes)
         {
+            if (disk.SnapshotsLackMemory && DirectoryOf(name) == SnapshotFiles.Directory)
+                throw new InsufficientMemoryException(); // .NET throws its base class.
             DiskFault fault = disk.Next();
             if (fault is DiskFault.Stop or DiskFault.Error)
                 file.Write(offset, bytes[..disk._random.Next(bytes.Length)]);

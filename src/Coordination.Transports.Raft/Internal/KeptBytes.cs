@@ -37,12 +37,21 @@ internal sealed class KeptBytes(int arrayBytes, int mostArrayBytes = 0)
         if (length > arrayBytes / 4)
             return GC.AllocateUninitializedArray<byte>(length);
         if (_array.Length - _used < length)
-        {
-            _array = LargeArrays.Allocate(Math.Max(arrayBytes, Math.Min(2 * _array.Length, mostArrayBytes)));
-            _used = 0;
-        }
-
+            (_array, _used) = (AllocateNext(length), 0);
         _used += length;
         return _array.AsMemory(_used - length, length);
+    }
+
+    private byte[] AllocateNext(int length)
+    {
+        try
+        {
+            return LargeArrays.Allocate(Math.Max(arrayBytes, Math.Min(2 * _array.Length, mostArrayBytes)));
+        }
+        catch (OutOfMemoryException)
+        {
+            // A nearly full heap may still have room for small writes, such as those that keep sessions and locks.
+            return new byte[Math.Max(length, ForMoments)];
+        }
     }
 }

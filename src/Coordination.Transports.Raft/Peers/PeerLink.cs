@@ -37,7 +37,7 @@ internal sealed class PeerLink(
     private readonly IWorkScheduler _scheduler = scheduler;
     private readonly PeerOutage _outage = new(links.Time);
     private readonly HostLookups _lookups = new(scheduler, links.Time, Dns.GetHostAddresses, GraceOfDns);
-    private byte[] _buffer = new byte[PieceBytes];
+    private byte[]? _buffer; // Made by the first send, where a full heap costs only that attempt.
     private Socket? _socket;
     private Stream? _stream;
     private long _waiting;
@@ -235,6 +235,7 @@ internal sealed class PeerLink(
     {
         Stream stream = _stream!; // Not null: the link is connected.
         _usedAt = links.Time.GetTimestamp(); // Before the write: afterwards this thread may not run for a while.
+        _buffer ??= new byte[PieceBytes];
         int length = 0;
         foreach (PeerMessage message in messages)
         {

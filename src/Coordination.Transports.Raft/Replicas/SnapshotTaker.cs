@@ -9,7 +9,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="files">The snapshots on the disk.</param>
 /// <param name="written">Called for each snapshot that is durable, with its size in bytes.</param>
 /// <param name="time">The clock.</param>
-/// <param name="logger">The logger for snapshots without room on the disk, or without a file handle.</param>
+/// <param name="logger">The logger for snapshots that lack room on the disk, a file handle or memory.</param>
 /// <param name="scheduler">The scheduler that runs the actor.</param>
 /// <param name="fail">Called if the actor throws an exception.</param>
 internal sealed partial class SnapshotTaker(
@@ -27,6 +27,7 @@ internal sealed partial class SnapshotTaker(
 
     private readonly SnapshotPace _pace = new(time);
     private volatile bool _isTaking;
+    private volatile bool _lacksDisk;
     private long _lastZxid;
     private int _missed;
     private int _chunks;
@@ -40,8 +41,11 @@ internal sealed partial class SnapshotTaker(
     /// <summary>Whether the present snapshot, or else the last one, was told to hurry.</summary>
     public bool IsHurried => _pace.IsHurried;
 
-    /// <summary>Whether the last snapshot has lacked room or a file handle.</summary>
+    /// <summary>Whether the last snapshot has lacked room, a file handle or memory.</summary>
     public bool HasMissed => Volatile.Read(ref _missed) > 0;
+
+    /// <summary>Whether it has lacked one of the first two.</summary>
+    public bool LacksDisk => _lacksDisk;
 
     /// <inheritdoc cref="SnapshotPace.IsInLull"/>
     public bool IsInLull
@@ -77,10 +81,12 @@ internal sealed partial class SnapshotTaker(
             try
             {
                 isWritten = TryWrite(header, image, out bytes);
-                _missed = 0;
+                (_missed, _lacksDisk) = (0, false);
             }
-            catch (StorageException error) when (error.Fault == StorageFault.Full || error.LacksHandles)
+            catch (Exception error) when (error is OutOfMemoryException
+                or StorageException { Fault: StorageFault.Full } or StorageException { LacksHandles: true })
             {
+                _lacksDisk = error is StorageException;
                 if (++_missed == MostMissed)
                     throw;
                 Log.Missed(logger, error.Message); // The log has reserved its room, and continues.

@@ -106,7 +106,7 @@ internal sealed class Snapshots(
     private void TrimLog(long index)
     {
         long bytes = SnapshotPolicy.SizeOf(ensemble.ZnodeCount, ensemble.ContentBytes);
-        if (!parts.Taker.HasMissed && files.FreeBytes >= bytes)
+        if (!parts.Taker.LacksDisk && files.FreeBytes >= bytes)
             parts.Core.Post(new CoreMessage(new RaftInput.SnapshotReady(index, bytes)));
     }
 

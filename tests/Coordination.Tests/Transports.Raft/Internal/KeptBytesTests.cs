@@ -34,4 +34,8 @@ public sealed class KeptBytesTests
         MemoryMarshal.TryGetArray<byte>(piece, out ArraySegment<byte> place) && place.Array is { } array
             ? array.Length
             : 0;
+
+    [Theory, InlineData(10), InlineData(KeptBytes.ForMoments + 1)]
+    public void A_piece_is_given_although_the_heap_has_no_room_for_a_whole_array(int length) =>
+        Assert.Equal(length, new KeptBytes(arrayBytes: int.MaxValue).Take(length).Length);
 }

@@ -55,6 +55,23 @@ public sealed class MissedSnapshotTests
     });
 
     [Fact]
+    public Task Without_memory_it_goes_on_too() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new ReplicaUnderTest(simulation);
+        await using RunningReplica replica = world.Start();
+        world.Disk.SnapshotsLackMemory = true;
+
+        await WriteAsync(simulation, replica, 100);
+        Assert.Contains(world.Log.Lines, line => line.Id == EventIds.NoRoomForSnapshot);
+        Assert.Empty(world.Disk.List("snap"));
+
+        world.Disk.SnapshotsLackMemory = false;
+        await WriteAsync(simulation, replica, 100);
+        Assert.NotEmpty(world.Disk.List("snap"));
+        Assert.False(replica.Failed.IsCancellationRequested);
+    });
+
+    [Fact]
     public Task Without_room_for_eight_in_a_row_a_replica_ends() => Simulation.RunAsync(1, async simulation =>
     {
         var world = new ReplicaUnderTest(simulation) { SegmentBytes = 1 << 20 };

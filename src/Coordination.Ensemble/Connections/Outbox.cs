@@ -1,5 +1,6 @@
 using Coordination.Ensemble.Watches;
 using Coordination.Internal;
+using Coordination.Transports;
 
 namespace Coordination.Ensemble.Connections;
 
@@ -53,8 +54,9 @@ internal sealed class Outbox(EventBudget budget)
 
     public void Add(in OutboundItem item)
     {
-        if (Count == _filling.Length)
-            Array.Resize(ref _filling, Math.Max(1, 2 * Count)); // First: a full heap must not leave it counted.
+        // If the heap is full, the item is not counted, and a place is left for the end of the connection.
+        if (Count + 1 >= _filling.Length && (Count == _filling.Length || item.Body is not CloseReason))
+            Array.Resize(ref _filling, Math.Max(2, 2 * _filling.Length));
         if (item.Body is WatchEvent)
             CountEvents(1, item.Bytes);
         else if (item.IsAnswer)

@@ -17,8 +17,8 @@ internal sealed class IndexedSet<T> : IReadOnlyList<T>
 
     public void Add(T member)
     {
-        member.Index = _members.Count;
         _members.Add(member);
+        member.Index = _members.Count - 1;
     }
 
     /// <summary>Removes a member, and moves the last one to its place; false if it is in no set.</summary>

@@ -57,21 +57,9 @@ public sealed class WatchTable<TWatcher>
             return;
         if (PlantedBugs.IsOn(PlantedBugs.LosesOneWatchInFifty) && ++_arms % 50 == 0)
             return;
-        if (!_paths.TryGetValue(path.Value, out WatchedPath<TWatcher>? watched))
-        {
-            _paths.Add(path.Value, watched = new WatchedPath<TWatcher>(path));
-            PathLength += path.Value.Length;
-        }
-
-        if (watcher.Find(watched) is not { } watch)
-        {
-            watch = new Watch<TWatcher>(watcher, watched);
-            watched.Add(watch);
-            watcher.Add(watch);
-            if (watcher.WatchedPathCount == 1)
-                WatcherCount++;
-        }
-
+        Watch<TWatcher> watch = _paths.TryGetValue(path.Value, out WatchedPath<TWatcher>? watched)
+            ? watcher.Find(watched) ?? Link(watcher, watched, isNewPath: false)
+            : Link(watcher, watched = new WatchedPath<TWatcher>(path), isNewPath: true);
         WatchKinds added = kinds & ~watch.Kinds;
         watch.Kinds |= added;
         Count += BitOperations.PopCount((uint)added);
@@ -275,5 +263,29 @@ public sealed class WatchTable<TWatcher>
             return;
         _paths.Remove(watched.Path.Value);
         PathLength -= watched.Path.Value.Length;
+    }
+
+    // Each of the three collections may have to grow. If the heap is full, none keeps the watch.
+    private Watch<TWatcher> Link(TWatcher watcher, WatchedPath<TWatcher> watched, bool isNewPath)
+    {
+        var watch = new Watch<TWatcher>(watcher, watched);
+        watcher.Add(watch);
+        try
+        {
+            watched.Add(watch);
+            if (isNewPath)
+                _paths.Add(watched.Path.Value, watched);
+        }
+        catch (OutOfMemoryException)
+        {
+            watcher.Remove(watch);
+            throw;
+        }
+
+        if (isNewPath)
+            PathLength += watched.Path.Value.Length;
+        if (watcher.WatchedPathCount == 1)
+            WatcherCount++;
+        return watch;
     }
 }

@@ -39,12 +39,11 @@ public abstract class Watcher<TSelf>
     {
         if (WatchedPathCount == _watches.Length)
             Array.Resize(ref _watches, Math.Max(2, 2 * WatchedPathCount));
+        if (WatchedPathCount == SearchedOneByOne)
+            _byPath ??= OwnWatches.ToArray().ToDictionary(own => own.Path);
+        _byPath?.Add(watch.Path, watch);
         watch.IndexInWatcher = WatchedPathCount;
         _watches[WatchedPathCount++] = watch;
-        if (_byPath is null && WatchedPathCount > SearchedOneByOne)
-            _byPath = OwnWatches.ToArray().ToDictionary(own => own.Path);
-        else
-            _byPath?.Add(watch.Path, watch);
     }
 
     internal void Remove(Watch<TSelf> watch)

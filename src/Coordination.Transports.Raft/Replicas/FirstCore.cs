@@ -23,6 +23,7 @@ internal static class FirstCore
             IsAlone = isAlone,
 
             // ReplicaLog limits the pending commands of each replica's own clients instead. See CommitStall too.
+            // A leader must refuse none, as that would leave a gap among the writes of a session.
             MostUncommittedEntries = int.MaxValue,
             MostUncommittedBytes = long.MaxValue,
         };

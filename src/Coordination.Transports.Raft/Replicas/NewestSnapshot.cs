@@ -27,9 +27,6 @@ internal sealed class NewestSnapshot
         _replay = BeginReplay(position);
     }
 
-    /// <summary>The snapshots that were tried before the present one, the newest first.</summary>
-    public IEnumerable<LogPosition> Skipped => _faults.Keys.SkipLast(1);
-
     /// <summary>Begins a <see cref="SnapshotReplay"/> with these parameters. Returns null without a snapshot.</summary>
     public static NewestSnapshot? Begin(DataDirectory directory, SnapshotPolicy policy, bool isAlone) =>
         directory.Snapshots.List() is [var position, ..] ? new(directory, position, policy, isAlone) : null;
@@ -60,6 +57,10 @@ internal sealed class NewestSnapshot
     /// it has thrown.
     /// </summary>
     public string? FaultOf(LogPosition position) => _faults.GetValueOrDefault(position)?.Result;
+
+    /// <summary>Returns the snapshots that were tried before the present one, unless they are ahead of a log.</summary>
+    public IEnumerable<LogPosition> SkippedIn(RecoveredLog log) =>
+        _faults.Keys.SkipLast(1).Where(position => position.Index <= log.Last.Index);
 
     /// <summary>Ends the work after a failed start, so that the next attempt builds no second tree.</summary>
     public void Cancel() => _replay.Cancel();

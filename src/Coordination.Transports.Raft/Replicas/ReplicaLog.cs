@@ -73,9 +73,9 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
         Command timed = command with { TimeMs = Clock.NowMs };
         ReadOnlyMemory<byte> payload =
             _payloads.Write(new EntryOrigin(replica, _number + 1), timed, stays: _leads && !isAlone);
-        (_begun, _begunBytes) = (_begun + 1, _begunBytes + payload.Length);
         var proposed = new Proposed(++_number, origin, payload);
         Core?.Post(new CoreMessage(null, proposed));
+        (_begun, _begunBytes) = (_begun + 1, _begunBytes + payload.Length); // Last: the heap may be full.
         return false;
     }
 

@@ -46,7 +46,7 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
         if (newest is null || loaded is null)
             directory.Snapshots.Load(log, Try, leftOut);
         else
-            directory.Snapshots.LeaveOut(newest.Skipped, (position, _) => newest.FaultOf(position), leftOut);
+            directory.Snapshots.LeaveOut(newest.SkippedIn(log), (position, _) => newest.FaultOf(position), leftOut);
         if (loaded is not null)
             return loaded with { LogEnd = log.Last.Index };
 

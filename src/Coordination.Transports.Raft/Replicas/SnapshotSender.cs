@@ -49,7 +49,7 @@ internal sealed partial class SnapshotSender(
     private readonly Dictionary<byte, (long Index, long At)> _sent = [];
 
     // The requests for a new snapshot since the last transfer began. Each doubles the time until the next one.
-    // They are counted anew when the log's start moves: then writes have outdated the snapshots, and the disk works.
+    // They are counted anew if snapshots succeed and the log's start moves: then writes have outdated them.
     private int _requests;
     private long _logStart;
     private long _requestedAt;
@@ -118,8 +118,6 @@ internal sealed partial class SnapshotSender(
             && time.GetElapsedTime(last.At) < PatienceAtEnd)
             Log.Outdated(logger, peer, last.Index, logStart);
 
-        if (logStart != _logStart)
-            (_logStart, _requests) = (logStart, 0);
         OutgoingSnapshot? resumed = _interrupted.Take(peer, logStart)?.Resume(term, _sizes.For(peer, term));
         if ((resumed ?? TryOpenNewest(peer, term, logStart, commit)) is not { } sending)
         {
@@ -152,8 +150,8 @@ internal sealed partial class SnapshotSender(
             OutgoingSnapshot? newest = files.List()
                 .Where(position => position.Index >= logStart && position.Index <= commit)
                 .Select(position => TryOpen(peer, term, position)).FirstOrDefault(found => found is not null);
-            if (newest is null && time.GetElapsedTime(_requestedAt) >= Patience * (1 << _requests))
-                RequestSnapshot(); // One was missed, or the log begins after it. Without writes none becomes due.
+            if (newest is null)
+                RequestIfDue(logStart); // One was missed, or the log begins after it. Without writes none becomes due.
             return newest;
         }
         catch (StorageException error) when (error.LacksHandles)
@@ -268,6 +266,14 @@ internal sealed partial class SnapshotSender(
         }
 
         if (isExcluded)
+            RequestSnapshot();
+    }
+
+    private void RequestIfDue(long logStart)
+    {
+        if (logStart != _logStart && !parts.Taker.HasMissed)
+            (_logStart, _requests) = (logStart, 0);
+        if (time.GetElapsedTime(_requestedAt) >= Patience * (1 << _requests))
             RequestSnapshot();
     }
 

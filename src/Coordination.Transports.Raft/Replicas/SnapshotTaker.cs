@@ -44,7 +44,7 @@ internal sealed partial class SnapshotTaker(
     /// <summary>Whether the last snapshot has lacked room, a file handle or memory.</summary>
     public bool HasMissed => Volatile.Read(ref _missed) > 0;
 
-    /// <summary>Whether it has lacked one of the first two.</summary>
+    /// <summary>Whether the last snapshot has lacked room or a file handle.</summary>
     public bool LacksDisk => _lacksDisk;
 
     /// <inheritdoc cref="SnapshotPace.IsInLull"/>

@@ -53,18 +53,32 @@ public sealed class LogTrimmingTests
         (byte leader, byte absent) = (world.Leader, (byte)(world.Leader % 3 + 1));
         await world.StopAsync(absent);
         await CreateAsync(world, 3 * WritesPerTrim);
-        await using CoordinationClient writer = await world.ConnectAsync("steady writer", leader);
         world.Start(absent, 1, 2, 3);
-        for (int i = 0; i < 350; i++)
-        {
-            await writer.SetAsync(ZPath.Root, new byte[WritesPerTrim * DataBytes]);
-            await world.PassAsync(100);
-        }
+        await WriteSteadilyAsync(world);
 
         Assert.False(world.HasGotSnapshot(absent));
         await world.PassAsync(5_000);
 
         Assert.Equal(world.Replicas[leader].Ensemble.Digest, world.Replicas[absent].Ensemble.Digest);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task Without_memory_for_a_snapshot_the_attempts_get_rarer_although_entries_leave() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartAsync(simulation);
+        (byte leader, byte absent) = (world.Leader, (byte)(world.Leader % 3 + 1));
+        await world.StopAsync(absent);
+        await CreateAsync(world, 3 * WritesPerTrim);
+        world.DiskOf(leader).SnapshotsLackMemory = true;
+        world.Start(absent, 1, 2, 3);
+        await WriteSteadilyAsync(world);
+
+        Assert.False(world.Replicas[leader].Failed.IsCancellationRequested);
+        world.DiskOf(leader).SnapshotsLackMemory = false;
+        await world.PassAsync(60_000);
+        Assert.True(world.HasGotSnapshot(absent));
         await world.StopAllAsync();
     });
 
@@ -103,6 +117,16 @@ public sealed class LogTrimmingTests
         await using CoordinationClient client = await world.ConnectAsync($"writer of {count}", world.Leader);
         for (int i = 0; i < count; i++)
             await client.CreateAsync("/z", new byte[DataBytes], CreateMode.PersistentSequential);
+    }
+
+    private static async Task WriteSteadilyAsync(MemberWorld world)
+    {
+        await using CoordinationClient writer = await world.ConnectAsync("steady writer", world.Leader);
+        for (int i = 0; i < 350; i++)
+        {
+            await writer.SetAsync(ZPath.Root, new byte[WritesPerTrim * DataBytes]);
+            await world.PassAsync(100);
+        }
     }
 
     private sealed class SlowSnapshots(SimulatedTimeProvider time) : IWorkScheduler

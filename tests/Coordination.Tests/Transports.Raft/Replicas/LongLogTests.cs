@@ -58,8 +58,8 @@ public sealed class LongLogTests
         Assert.Contains($"{name}.damaged", world.Disk.Files.Keys);
     });
 
-    [Fact]
-    public Task The_same_holds_if_the_newest_snapshot_is_ahead_of_the_log() =>
+    [Theory, InlineData(true), InlineData(false)]
+    public Task The_same_holds_if_the_newest_snapshot_is_ahead_of_the_log(bool isWhole) =>
         Simulation.RunAsync(1, async simulation =>
     {
         ReplicaUnderTest world = await FillAsync(simulation);
@@ -69,7 +69,7 @@ public sealed class LongLogTests
         using (SnapshotFileWriter file = directory.Snapshots.Create(ahead, isReceived: true))
         {
             file.Write((own.Header with { Position = ahead }).ToBytes());
-            Assert.True(file.TryWrite(own.Tree.Capture(), () => false));
+            file.TryWrite(own.Tree.Capture(), isOver: () => !isWhole);
             file.Commit();
         }
 

@@ -15,6 +15,19 @@ public sealed class DiskStorageTests : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
+    public void A_disk_that_does_not_tell_its_free_room_does_not_count_as_full()
+    {
+        if (OperatingSystem.IsWindows())
+            throw TestPlatform.Needs("Linux or macOS"); // Windows asks the drive, even for a missing directory.
+
+        Assert.Equal(long.MaxValue, _storage.FreeBytes); // The directory does not exist yet.
+
+        _storage.CreateDirectory("");
+
+        Assert.InRange(_storage.FreeBytes, 1, long.MaxValue - 1);
+    }
+
+    [Fact]
     public void A_log_on_disk_is_read_back()
     {
         for (int i = 1; i <= 3; i++)

@@ -52,6 +52,9 @@ internal sealed class RaftDisk
             _entries.Clear();
         }
 
+        Assert.True(
+            append.TruncateFrom == 0 || append.TruncateFrom > LogStart.Index,
+            "A write truncates an entry that a snapshot has.");
         while (append.TruncateFrom > 0 && LastIndex >= append.TruncateFrom)
             _entries.RemoveAt(_entries.Count - 1);
         foreach (Entry entry in append.Entries.Span)

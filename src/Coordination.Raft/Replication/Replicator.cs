@@ -76,8 +76,10 @@ internal static class Replicator
         // The log between two snapshots grows with the state, so the limit must grow with it too.
         long mostBytes = Math.Min(
             state.Config.RoomForMembersBytes, Math.Max(state.Config.MostBytesKeptForMembers, 2 * snapshot.Bytes));
+
+        // A member that lacks too much needs a snapshot. The one that is being written needs the newest entries.
         if (state.Log.BytesBetween(needed, index) > mostBytes)
-            needed = index;
+            needed = state.Log.FindKept(index, int.MaxValue, mostBytes);
         foreach (long awaited in snapshot.Awaited ?? [])
         {
             if (awaited < needed && state.Log.BytesBetween(awaited, index) <= mostBytes)

@@ -86,15 +86,15 @@ internal sealed partial class SnapshotReceiver(
         {
             EndForGood(); // The replica stops.
         }
-        catch (StorageException error) when (error.LacksHandles)
+        catch (StorageException error) when (error.LacksHandles || error.Fault == StorageFault.Full)
         {
             // The leader gets no answer, and begins again when its patience ends.
-            CountFailure("this replica has no free file handle");
+            CountFailure(error.LacksHandles ? "this replica has no free file handle" : "this replica's disk is full");
             End();
         }
         catch (StorageException)
         {
-            EndForGood(); // The replica fails, perhaps because this file has filled the disk.
+            EndForGood(); // The replica fails.
             throw;
         }
     }

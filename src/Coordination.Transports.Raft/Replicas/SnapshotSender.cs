@@ -37,6 +37,7 @@ internal sealed partial class SnapshotSender(
     private readonly Dictionary<byte, OutgoingSnapshot> _sendings = [];
     private readonly PartSizes _sizes = new(time);
     private readonly InterruptedSnapshots _interrupted = new(time);
+    private readonly SnapshotRequests _requests = new(parts, time);
 
     // The number of transfers to a replica that took too long. Each of them doubles the patience for the next one.
     // Otherwise a replica with a slow connection or a slow disk would begin again for ever.
@@ -48,11 +49,6 @@ internal sealed partial class SnapshotSender(
     // The last complete transfer to a replica.
     private readonly Dictionary<byte, (long Index, long At)> _sent = [];
 
-    // The requests for a new snapshot since the last transfer began. Each doubles the time until the next one.
-    // They are counted anew if snapshots succeed and the log's start moves: then writes have outdated them.
-    private int _requests;
-    private long _logStart;
-    private long _requestedAt;
     private LogPosition _loaded; // The last snapshot that was loaded to check it, and found whole.
     private volatile bool _isSending;
 
@@ -125,7 +121,7 @@ internal sealed partial class SnapshotSender(
             return;
         }
 
-        _requests = 0;
+        _requests.OnTransfer();
         _sendings.Add(peer, sending);
         _sizes.OnBegun(peer, sending);
         Continue(peer, sending, 0);
@@ -150,8 +146,10 @@ internal sealed partial class SnapshotSender(
             OutgoingSnapshot? newest = files.List()
                 .Where(position => position.Index >= logStart && position.Index <= commit)
                 .Select(position => TryOpen(peer, term, position)).FirstOrDefault(found => found is not null);
-            if (newest is null)
-                RequestIfDue(logStart); // One was missed, or the log begins after it. Without writes none becomes due.
+
+            // If there is none, one was missed, or the log begins after it. Without writes none becomes due.
+            if (newest is null && _requests.OnNone(term, logStart))
+                CountFailure(peer, null, "writes have outdated the new snapshot before it could be sent");
             return newest;
         }
         catch (StorageException error) when (error.LacksHandles)
@@ -266,21 +264,7 @@ internal sealed partial class SnapshotSender(
         }
 
         if (isExcluded)
-            RequestSnapshot();
-    }
-
-    private void RequestIfDue(long logStart)
-    {
-        if (logStart != _logStart && !parts.Taker.HasMissed)
-            (_logStart, _requests) = (logStart, 0);
-        if (time.GetElapsedTime(_requestedAt) >= Patience * (1 << _requests))
-            RequestSnapshot();
-    }
-
-    private void RequestSnapshot()
-    {
-        (_requestedAt, _requests) = (time.GetTimestamp(), Math.Min(_requests + 1, MostDoublings));
-        parts.Applier.Post(ApplierMessage.TakeSnapshot.Instance);
+            _requests.Request();
     }
 
     private void Send(byte peer, OutgoingSnapshot sending, long offset)

@@ -9,7 +9,8 @@ internal sealed partial class SnapshotTaker
         [LoggerMessage(
             EventIds.NoRoomForSnapshot,
             LogLevel.Warning,
-            "A snapshot could not be written. The next attempt comes when the log has grown as much again. {Reason}")]
+            "A snapshot could not be written. The next attempt comes when the log has grown as much again, or when a "
+            + "member needs one. {Reason}")]
         public static partial void Missed(ILogger logger, string reason);
     }
 }

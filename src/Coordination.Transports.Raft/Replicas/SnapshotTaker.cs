@@ -19,17 +19,18 @@ internal sealed partial class SnapshotTaker(
     ILogger logger,
     IWorkScheduler scheduler,
     Action<Exception> fail)
-    : Actor<(SnapshotHeader Header, TreeImage Image)>(scheduler, fail)
+    : Actor<(SnapshotHeader Header, TreeImage Image, double Growth)>(scheduler, fail)
 {
     // The replica fails after this number of missed snapshots in a row. Without a snapshot, the log grows in memory and
-    // on the disk.
+    // on the disk. So an early snapshot counts only by the growth of the log before it.
     private const int MostMissed = 8;
 
     private readonly SnapshotPace _pace = new(time);
     private volatile bool _isTaking;
+    private volatile bool _hasMissed;
     private volatile bool _lacksDisk;
     private long _lastZxid;
-    private int _missed;
+    private double _missed;
     private int _chunks;
 
     /// <summary>Whether a snapshot is being written.</summary>
@@ -42,7 +43,7 @@ internal sealed partial class SnapshotTaker(
     public bool IsHurried => _pace.IsHurried;
 
     /// <summary>Whether the last snapshot has lacked room, a file handle or memory.</summary>
-    public bool HasMissed => Volatile.Read(ref _missed) > 0;
+    public bool HasMissed => _hasMissed;
 
     /// <summary>Whether the last snapshot has lacked room or a file handle.</summary>
     public bool LacksDisk => _lacksDisk;
@@ -62,32 +63,35 @@ internal sealed partial class SnapshotTaker(
     }
 
     /// <summary>Starts to write a snapshot.</summary>
-    public void Take(SnapshotHeader header, TreeImage image)
+    /// <param name="header">Its header.</param>
+    /// <param name="image">The tree.</param>
+    /// <param name="growth">How far the log has grown since the last attempt: from 0, to 1 if this one is due.</param>
+    public void Take(SnapshotHeader header, TreeImage image, double growth)
     {
         _isTaking = true;
         _pace.IsHurried = false;
-        Post((header, image));
+        Post((header, image, growth));
     }
 
     /// <summary>Writes the present snapshot without pauses.</summary>
     public void Hurry() => _pace.IsHurried = true;
 
-    protected override void On(List<(SnapshotHeader Header, TreeImage Image)> messages)
+    protected override void On(List<(SnapshotHeader Header, TreeImage Image, double Growth)> messages)
     {
-        foreach ((SnapshotHeader header, TreeImage image) in messages)
+        foreach ((SnapshotHeader header, TreeImage image, double growth) in messages)
         {
             bool isWritten = false;
             long bytes = 0;
             try
             {
                 isWritten = TryWrite(header, image, out bytes);
-                (_missed, _lacksDisk) = (0, false);
+                (_missed, _hasMissed, _lacksDisk) = (0, false, false);
             }
             catch (Exception error) when (error is OutOfMemoryException
                 or StorageException { Fault: StorageFault.Full } or StorageException { LacksHandles: true })
             {
-                _lacksDisk = error is StorageException;
-                if (++_missed == MostMissed)
+                (_missed, _hasMissed, _lacksDisk) = (_missed + growth, true, error is StorageException);
+                if (_missed >= MostMissed)
                     throw;
                 Log.Missed(logger, error.Message); // The log has reserved its room, and continues.
             }

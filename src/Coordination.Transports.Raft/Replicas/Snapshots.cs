@@ -50,6 +50,9 @@ internal sealed class Snapshots(
     /// <summary>The members at this entry.</summary>
     public Membership Members => _members;
 
+    // Of the log since the last attempt, as a multiple of the limit.
+    private double Growth => Math.Max((double)_entries / _limits.Entries, (double)_bytes / _limits.Bytes);
+
     /// <summary>Notes that the ensemble has applied these entries.</summary>
     public void OnApplied(ReadOnlySpan<Entry> entries)
     {
@@ -108,11 +111,13 @@ internal sealed class Snapshots(
         long bytes = SnapshotPolicy.SizeOf(ensemble.ZnodeCount, ensemble.ContentBytes);
         if (!parts.Taker.LacksDisk && files.FreeBytes >= bytes)
             parts.Core.Post(new CoreMessage(new RaftInput.SnapshotReady(index, bytes)));
+        else
+            parts.Taker.Hurry(); // Only a snapshot frees the memory now, and its own file may have taken the room.
     }
 
     private void MeasureTree() => _limits = policy.For(ensemble.ZnodeCount, ensemble.ContentBytes);
 
-    private bool HasGrownBy(double share) => _entries >= _limits.Entries * share || _bytes >= _limits.Bytes * share;
+    private bool HasGrownBy(double share) => Growth >= share;
 
     private bool IsOutrun() =>
         HasGrownBy(PatienceWhileTaking) || ensemble.ZnodeCount - _limits.Znodes >= _limits.Entries * GrowthWhileTaking;
@@ -121,7 +126,7 @@ internal sealed class Snapshots(
     // killed again and again would finish no snapshot, and each start would need more time and memory.
     private bool IsOverdueSinceStart() => Applied.Index - _entries == _restoredIndex && HasGrownBy(OverdueAtStart);
 
-    // Not after a missed snapshot: more attempts would end a replica on a full disk sooner.
+    // Not after a missed snapshot: each attempt fills the disk for a moment.
     private bool IsDueInLull() => parts.IsInLongLull && !parts.Taker.HasMissed
         && Applied.Index >= _endOfStart && _entries >= _limits.EntriesInLull;
 
@@ -130,11 +135,12 @@ internal sealed class Snapshots(
     {
         if (parts.Taker.IsTaking || Applied.Index == 0)
             return;
+        double growth = Math.Min(1, Growth / _share);
         MeasureTree();
         (_entries, _bytes, _share) = (0, 0, Draw(random));
         LogPosition end = PlantedBugs.IsOn(PlantedBugs.SnapshotSaysLess)
             ? Applied with { Index = Applied.Index - 1 } : Applied;
-        parts.Taker.Take(SnapshotHeader.For(end, _members, files.Cluster), ensemble.Capture());
+        parts.Taker.Take(SnapshotHeader.For(end, _members, files.Cluster), ensemble.Capture(), growth);
     }
 
     private static double Draw(Random random) => 0.75 + random.NextDouble() / 2;

@@ -1,4 +1,5 @@
 using Coordination.Testing;
+using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Work;
 
@@ -57,6 +58,7 @@ public sealed class LogTrimmingTests
         await WriteSteadilyAsync(world);
 
         Assert.False(world.HasGotSnapshot(absent));
+        Assert.InRange(world.LogOf(leader).Lines.Count(line => line.Id == EventIds.SendingStopped), 1, 5);
         await world.PassAsync(5_000);
 
         Assert.Equal(world.Replicas[leader].Ensemble.Digest, world.Replicas[absent].Ensemble.Digest);
@@ -82,6 +84,74 @@ public sealed class LogTrimmingTests
         await world.StopAllAsync();
     });
 
+    [Theory, InlineData(false), InlineData(true)]
+    public Task A_leader_without_room_for_the_snapshot_of_a_member_goes_on_and_lets_another_try(bool areBothFull) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartAsync(simulation);
+        (byte leader, byte absent) = (world.Leader, (byte)(world.Leader % 3 + 1));
+        byte other = (byte)(absent % 3 + 1);
+        await world.StopAsync(absent);
+        await CreateAsync(world, 3 * WritesPerTrim);
+        Fill(world.DiskOf(leader));
+        if (areBothFull)
+            Fill(world.DiskOf(other));
+
+        world.Start(absent, 1, 2, 3);
+        await world.PassAsync(areBothFull ? 600_000 : 60_000);
+
+        Assert.All(world.Replicas.Values, replica => Assert.Null(replica.Ensemble.Failure));
+        Assert.Equal(!areBothFull, world.HasGotSnapshot(absent));
+        await CreateAsync(world, 1);
+        world.DiskOf(other).Spare();
+        await world.PassAsync(150_000);
+        Assert.Equal(world.Replicas[leader].Ensemble.Digest, world.Replicas[absent].Ensemble.Digest);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_member_without_room_for_the_snapshot_of_its_leader_catches_up_when_it_has_some() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartAsync(simulation);
+        (byte leader, byte absent) = (world.Leader, (byte)(world.Leader % 3 + 1));
+        await world.StopAsync(absent);
+        await CreateAsync(world, 3 * WritesPerTrim);
+        RunningReplica late = world.Start(absent, 1, 2, 3);
+
+        Fill(world.DiskOf(absent));
+        await world.PassAsync(60_000);
+
+        Assert.Null(late.Ensemble.Failure);
+        Assert.Contains(world.LogOf(absent).Lines, line => line.Id == EventIds.ReceivingStopped);
+        Assert.InRange(world.LogOf(absent).Lines.Count(line => line.Id == EventIds.ReceivesSnapshot), 2, 6);
+        Assert.Empty(world.DiskOf(absent).List("snap"));
+        world.DiskOf(absent).Spare();
+        await world.PassAsync(70_000);
+        Assert.Equal(world.Replicas[leader].Ensemble.Digest, late.Ensemble.Digest);
+        await world.StopAllAsync();
+    });
+
+    /// <summary>A snapshot takes as long as ten steps. The member returns at different moments.</summary>
+    [Theory, InlineData(0), InlineData(300), InlineData(600), InlineData(900)]
+    public Task A_snapshot_stays_usable_if_the_later_writes_fit_into_the_room_for_members(int awayMs) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartAsync(simulation, roomForMembers: 10 * WritesPerTrim * DataBytes);
+        byte absent = (byte)(world.Leader % 3 + 1);
+        await world.StopAsync(absent);
+        await CreateAsync(world, 3 * WritesPerTrim);
+        Task writing = WriteSteadilyAsync(world);
+        await world.PassAsync(awayMs);
+
+        world.Start(absent, 1, 2, 3);
+        await world.PassAsync(5_000);
+
+        Assert.True(world.HasGotSnapshot(absent));
+        await writing;
+        await world.StopAllAsync();
+    });
+
     [Fact]
     public Task The_disk_keeps_trimmed_entries_for_the_next_start() => Simulation.RunAsync(1, async simulation =>
     {
@@ -96,15 +166,18 @@ public sealed class LogTrimmingTests
         await world.StopAllAsync();
     });
 
-    private static async Task<MemberWorld> StartAsync(Simulation simulation)
+    private static void Fill(SimulatedDisk disk) => disk.Plan = (disk.Steps + 1, DiskFault.Full);
+
+    private static async Task<MemberWorld> StartAsync(Simulation simulation, long roomForMembers = 0)
     {
         var world = new MemberWorld(simulation)
         {
             Snapshots = new SnapshotPolicy(EntriesKept: 0)
             {
                 BytesPerTrim = WritesPerTrim * DataBytes,
-                RoomForMembersBytes = 0,
+                RoomForMembersBytes = roomForMembers,
             },
+            SegmentBytes = 1 << 20,
             WritesOn = new SlowSnapshots(simulation.TimeProvider),
         };
         await world.StartThreeAsync();

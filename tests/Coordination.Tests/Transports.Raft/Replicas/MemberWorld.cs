@@ -3,6 +3,7 @@ using Coordination.Raft.Members;
 using Coordination.Testing;
 using Coordination.Testing.Contracts;
 using Coordination.Tests.Ensemble;
+using Coordination.Tests.Transports.Raft.Storage;
 using Coordination.Transports;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Peers;
@@ -36,6 +37,9 @@ internal sealed class MemberWorld(Simulation simulation)
 
     /// <inheritdoc cref="RaftReplicaOptions.BacklogBytes" />
     public long BacklogBytes { get; init; } = Backlog.DefaultBytes;
+
+    /// <summary>The size of a file of the log. A member with a full disk goes on until that file is full.</summary>
+    public int SegmentBytes { get; init; } = StorageWorld.SegmentBytes;
 
     /// <summary>Returns the clock of a member; null for the test's.</summary>
     public Func<byte, TimeProvider>? ClockOf { get; set; }
@@ -95,6 +99,7 @@ internal sealed class MemberWorld(Simulation simulation)
             {
                 AllowsReconfiguration = AllowsReconfiguration,
                 EntriesPerDigest = EntriesPerDigest,
+                SegmentBytes = SegmentBytes,
             };
             _machines.Add(id, machine);
         }

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
+using Coordination.Sessions;
 using Coordination.Testing.UserCode;
 using Coordination.Transports;
 using Coordination.Work;
@@ -334,14 +335,13 @@ public sealed class SimulatedProcess
     }
 
     /// <summary>
-    /// Whether a client of this process takes a session for valid. Code that compares the clock with
-    /// <see cref="ICoordinationSession.ValidUntil"/> counts too, as that time is not taken back when the session is
-    /// given up early.
+    /// Whether a client of this process takes a session for valid. Code that has read
+    /// <see cref="ICoordinationSession.ValidUntil"/> before the session was given up early counts too.
     /// </summary>
     internal bool Believes(SessionId session) => _clients.Exists(client =>
     {
-        ICoordinationSession own = client.Session;
-        return own.Id == session && (own.IsValid || TimeProvider.GetTimestamp() < own.ValidUntil);
+        var own = (ClientSession)client.Session;
+        return own.Id == session && (own.IsValid || TimeProvider.GetTimestamp() < own.PromisedUntil);
     });
 
     /// <summary>

@@ -14,10 +14,10 @@ public interface ICoordinationSession
 
     /// <summary>
     /// The time until which the session certainly exists, as a timestamp of the client's <see cref="TimeProvider"/>.
-    /// Answers of the ensemble extend it.
+    /// Answers of the ensemble extend it. If the session ends earlier, it is the moment at which the client learns so.
     /// </summary>
     /// <remarks>
-    /// It can become earlier in two cases. The first is a server that grants a shorter <see cref="Timeout"/>. The
+    /// It can become earlier in two more cases. The first is a server that grants a shorter <see cref="Timeout"/>. The
     /// second is an Apache ZooKeeper ensemble, when the session gets a lock or another thing that only one client can
     /// hold. Before that, an answer of the connected server is enough to extend the time. After that, only an answer
     /// that a quorum has confirmed extends it.

@@ -9,6 +9,7 @@ internal sealed class ClientSession : ICoordinationSession, IHoldingSession, IOw
     private readonly CancellationTokenSource _ownLost = new();
     private readonly CancellationTokenSource _lost = new();
     private long _validUntil;
+    private long _endedAt = long.MaxValue;
     private bool _remembersAnswers;
     private bool _isOver;
     private int _telling;
@@ -28,7 +29,10 @@ internal sealed class ClientSession : ICoordinationSession, IHoldingSession, IOw
 
     public TimeSpan Timeout { get; private set; }
 
-    public long ValidUntil => Volatile.Read(ref _validUntil);
+    public long ValidUntil => Math.Min(PromisedUntil, Volatile.Read(ref _endedAt));
+
+    /// <summary>The last <see cref="ValidUntil"/> before the session ended.</summary>
+    public long PromisedUntil => Volatile.Read(ref _validUntil);
 
     public bool IsValid
     {
@@ -88,6 +92,7 @@ internal sealed class ClientSession : ICoordinationSession, IHoldingSession, IOw
     {
         if (_isOver)
             return;
+        Volatile.Write(ref _endedAt, _core.Clock.GetTimestamp());
         Volatile.Write(ref _isOver, true);
         _afterLost = afterLost;
         TellApart(this);

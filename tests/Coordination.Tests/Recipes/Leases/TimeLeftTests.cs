@@ -38,6 +38,17 @@ public sealed class TimeLeftTests
         Assert.InRange(TimeLeft(lease), TimeSpan.MinValue, TimeSpan.Zero);
     }
 
+    [Theory, MemberData(nameof(Kinds))]
+    public void A_lease_has_no_time_left_once_its_session_has_ended_early(string kind)
+    {
+        CoordinationClient client = _world.Connect();
+        ILease lease = _world.Finish(Grants[kind](client));
+
+        _world.Finish(client.DisposeAsync());
+
+        Assert.InRange(TimeLeft(lease), TimeSpan.MinValue, TimeSpan.Zero);
+    }
+
     private static async ValueTask<ILease> TakeItemAsync(ICoordinationClient client)
     {
         await client.Queue(Path).PutAsync("a"u8.ToArray());

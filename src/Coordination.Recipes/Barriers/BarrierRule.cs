@@ -10,6 +10,7 @@ namespace Coordination.Recipes.Barriers;
 /// </summary>
 internal sealed class BarrierRule(ContenderLine line, int parties) : ITurnRule
 {
+    private readonly BrokenConnections _broken = new();
     private bool _hasWaited;
 
     /// <summary>The write that let the party in, or a later one of the same round.</summary>
@@ -53,18 +54,20 @@ internal sealed class BarrierRule(ContenderLine line, int parties) : ITurnRule
         ICoordinationTransaction transaction = line.Client.Transaction();
         foreach (string name in standing)
             transaction.Check(line.Parent / name);
+        byte[] data = next.ToData();
         try
         {
-            await transaction.Set(line.Parent, next.ToData(), version)
+            await transaction.Set(line.Parent, data, version)
                 .CommitAsync(options: null, cancellationToken).ConfigureAwait(false);
         }
         catch (RequestRejectedException overtaken) when (overtaken.Code is ErrorCode.BadVersion or ErrorCode.NoNode)
         {
-            // Another party was quicker, or has left.
+            _broken.Reset(); // Another party was quicker, or has left.
         }
         catch (OutcomeUnknownException unknown)
         {
             // The next look tells.
+            _broken.ThrowIfTooMany(unknown, line.Parent, data.Length + standing.Sum(static name => name.Length));
             await PassingRefusal.PassFailureAsync(line.Client, unknown, cancellationToken).ConfigureAwait(false);
         }
     }

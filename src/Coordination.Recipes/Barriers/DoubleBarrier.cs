@@ -53,6 +53,8 @@ public sealed class DoubleBarrier
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     /// <exception cref="RequestRejectedException">The client has no right to use the path
     /// (<see cref="ErrorCode.NoAuth"/>).</exception>
+    /// <exception cref="OutcomeUnknownException">Ten connections broke at the write that names all parties. The
+    /// <c>jute.maxbuffer</c> of a server may be less than it.</exception>
     /// <exception cref="ObjectDisposedException">The client was disposed.</exception>
     public async ValueTask<BarrierEntry> EnterAsync(CancellationToken cancellationToken = default)
     {

@@ -65,9 +65,7 @@ internal sealed class CounterWrite(
             attempt is not null && !PlantedBugs.IsOn(PlantedRecipeBugs.GivesUp))
         {
             (_open, _unknown) = (attempt, error);
-            if (companion is { Bytes: > BrokenConnections.Harmless }
-                && _broken.Note(error, path, companion.Bytes) is { } hopeless)
-                throw hopeless;
+            _broken.ThrowIfTooMany(error, path, companion?.Bytes ?? 0);
             await PassingRefusal.PassFailureAsync(client, error, cancellationToken).ConfigureAwait(false);
         }
         catch (SessionExpiredException error)

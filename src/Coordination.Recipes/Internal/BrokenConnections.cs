@@ -25,6 +25,13 @@ internal sealed class BrokenConnections
     /// <summary>A server has answered, so it takes requests of this length.</summary>
     public void Reset() => _count = 0;
 
+    /// <summary>Like <see cref="Note"/>, but it throws the error, and counts no harmless write.</summary>
+    public void ThrowIfTooMany(Exception lost, ZPath path, int bytes)
+    {
+        if (bytes > Harmless && Note(lost, path, bytes) is { } hopeless)
+            throw hopeless;
+    }
+
     /// <summary>Notes why a write has no answer.</summary>
     /// <param name="lost">The reason.</param>
     /// <param name="path">The znode that is written.</param>

@@ -21,6 +21,7 @@ internal sealed class ItemClaim(ICoordinationClient client, ZPath queue, ItemNam
 {
     private readonly byte[] _holder = Encoding.UTF8.GetBytes(place.Name);
     private readonly bool _isLarge = item.Data.Length > RequestRoom.Shared;
+    private readonly BrokenConnections _broken = new();
 
     public ItemName Name => name;
 
@@ -225,7 +226,7 @@ internal sealed class ItemClaim(ICoordinationClient client, ZPath queue, ItemNam
             catch (Exception late) when (late is OutcomeUnknownException
                 or RequestRejectedException { Code: ErrorCode.BadVersion or ErrorCode.NoNode })
             {
-                // Look again.
+                _broken.ThrowIfTooMany(late, Path, znode.Data.Length);
                 await PassingRefusal.PassFailureAsync(client, late, cancellationToken).ConfigureAwait(false);
             }
 

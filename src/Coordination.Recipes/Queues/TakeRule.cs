@@ -18,6 +18,7 @@ internal sealed partial class TakeRule(
 
     // Claims that have taken effect, or may have: of this place in line, or of one that went with its session.
     private readonly List<ItemClaim> _open = [];
+    private readonly BrokenConnections _broken = new();
 
     // The version of the queue's znode when the queue was empty; each put raises it.
     private int? _emptySince;
@@ -133,6 +134,7 @@ internal sealed partial class TakeRule(
         try
         {
             bool isTaken = await claim.TakeAsync(cancellationToken).ConfigureAwait(false);
+            _broken.Reset();
             Taken = isTaken ? claim : null;
             if (!isTaken && !claim.IsUnfinished)
                 _open.Remove(claim);
@@ -140,6 +142,7 @@ internal sealed partial class TakeRule(
         }
         catch (OutcomeUnknownException unknown)
         {
+            _broken.ThrowIfTooMany(unknown, claim.Path, found.Data.Length);
             await PassingRefusal.PassFailureAsync(line.Client, unknown, cancellationToken).ConfigureAwait(false);
             return null;
         }

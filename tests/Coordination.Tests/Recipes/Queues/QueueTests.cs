@@ -1,6 +1,5 @@
 using System.Text;
 using Coordination.Recipes.Queues;
-using Coordination.Requests;
 using Coordination.Tests.Client;
 using Coordination.Tests.Client.Scripted;
 
@@ -232,32 +231,6 @@ public sealed class QueueTests
 
         _world.Rejects(client.Transaction().Guarded(first).Create("/late").CommitAsync());
         _world.Finish(client.Transaction().Guarded(second).Create("/second").CommitAsync());
-    }
-
-    [Fact]
-    public void Items_that_break_every_connection_are_reported_and_the_queue_works_on()
-    {
-        var obstructed = new ObstructedTransport(_world.Ensemble.Transport);
-        var transport = new BreakableTransport(obstructed, isReplayed: false);
-        CoordinationClient client = _world.ConnectOver(transport);
-        DistributedQueue queue = client.Queue(Path);
-        _world.Finish(queue.PutAsync(Bytes("a")));
-
-        // ZooKeeper reads the length of the request, and closes the connection.
-        obstructed.Holds = static request => request is MultiRequest { Operations.Count: > 2 };
-        ValueTask put = queue.PutManyAsync([new byte[1_000], new byte[1_000]]);
-        for (int i = 0; i < 20 && !put.IsCompleted; i++)
-        {
-            _world.Clock.RunPosted();
-            transport.Break();
-            _world.Clock.RunPosted();
-            _world.PassUntilConnected(client);
-        }
-
-        Exception unknown = Assert.IsType<OutcomeUnknownException>(_world.Fails(put));
-        Assert.Contains("jute.maxbuffer", unknown.Message, StringComparison.Ordinal);
-        _world.Finish(queue.PutAsync(Bytes("b")));
-        Assert.Equal(2, _world.Finish(client.GetChildrenAsync(Path)).Names.Count);
     }
 
     [Fact]

@@ -33,7 +33,7 @@ internal static class DistinguishedName
 
     private static string Part(X500RelativeDistinguishedName part)
     {
-        var set = new AsnReader(part.RawData, AsnEncodingRules.DER).ReadSetOf();
+        var set = new AsnReader(part.RawData, AsnEncodingRules.DER).ReadSetOf(skipSortOrderValidation: true);
         var values = new List<string>();
         while (set.HasData)
         {
@@ -51,7 +51,16 @@ internal static class DistinguishedName
             return $"{type}=#{Convert.ToHexStringLower(encoded.Span)}";
         var reader = new AsnReader(encoded, AsnEncodingRules.DER);
         var tag = (UniversalTagNumber)reader.PeekTag().TagValue;
-        return $"{keyword}={Escape(reader.ReadCharacterString(tag))}";
+        return keyword + "=" + tag switch
+        {
+            UniversalTagNumber.T61String or UniversalTagNumber.BMPString => Escape(reader.ReadCharacterString(tag)),
+
+            // Authorities have issued names with characters that their type forbids, such as a printable "*.example".
+            UniversalTagNumber.UTF8String or UniversalTagNumber.PrintableString or UniversalTagNumber.IA5String
+                or UniversalTagNumber.GeneralString or UniversalTagNumber.NumericString
+                or UniversalTagNumber.VisibleString => Escape(Encoding.UTF8.GetString(reader.PeekContentBytes().Span)),
+            _ => "#" + Convert.ToHexStringLower(encoded.Span),
+        };
     }
 
     private static string Escape(string value)

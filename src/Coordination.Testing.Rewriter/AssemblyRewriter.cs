@@ -26,6 +26,9 @@ internal sealed class AssemblyRewriter : IDisposable
         _replacements = new Replacements(_testing.MainModule);
     }
 
+    /// <summary>The names of all assemblies that are rewritten together.</summary>
+    public IReadOnlyList<string> Names { get; init; } = [];
+
     /// <summary>Rewrites an assembly. Returns the number of changed calls; 0 if it is rewritten already.</summary>
     public int Rewrite(string name)
     {
@@ -42,7 +45,7 @@ internal sealed class AssemblyRewriter : IDisposable
         {
             foreach (MethodDefinition method in type.Methods.Where(method => method.HasBody))
                 count += methods.Rewrite(method.Body);
-            BackgroundServices.Rebase(type, _replacements.BackgroundService);
+            BackgroundServices.Rebase(type, _replacements.BackgroundService, FindRewritten);
         }
 
         var access = new CustomAttribute(module.ImportReference(_replacements.GrantAccess));
@@ -57,6 +60,11 @@ internal sealed class AssemblyRewriter : IDisposable
         _testing.Dispose();
         _resolver.Dispose();
     }
+
+    // Not by the resolver, which would keep open a file that is still to be replaced.
+    private TypeDefinition? FindRewritten(TypeReference type) =>
+        Names.Contains(type.Scope.Name, StringComparer.OrdinalIgnoreCase)
+            ? Read(PathOf(type.Scope.Name), withSymbols: false).MainModule.GetType(type.FullName) : null;
 
     private string PathOf(string name)
     {

@@ -11,8 +11,8 @@ internal static class Program
             return Fail("Name a folder, and the assemblies in it.");
         try
         {
-            using var rewriter = new AssemblyRewriter(args[0]);
-            foreach (string name in args.Skip(1).Distinct(StringComparer.OrdinalIgnoreCase))
+            using var rewriter = new AssemblyRewriter(args[0]) { Names = args[1..] };
+            foreach (string name in rewriter.Names.Distinct(StringComparer.OrdinalIgnoreCase))
                 Console.WriteLine($"{name}: {rewriter.Rewrite(name)} calls are simulated.");
             return 0;
         }

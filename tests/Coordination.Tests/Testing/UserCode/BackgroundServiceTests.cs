@@ -18,16 +18,30 @@ public sealed class BackgroundServiceTests
     {
         ModuleDefinition application = ModuleDefinition.ReadModule(typeof(Greeter).Assembly.Location);
 
-        BackgroundServices.Rebase(Find(application, first), Simulated);
-        BackgroundServices.Rebase(Find(application, second), Simulated);
+        BackgroundServices.Rebase(Find(application, first), Simulated, static _ => null);
+        BackgroundServices.Rebase(Find(application, second), Simulated, static _ => null);
 
         Assert.Equal(Simulated.FullName, Find(application, nameof(Worker)).BaseType.FullName);
         TypeDefinition greeter = Find(application, nameof(Greeter));
         Assert.Equal(nameof(Worker), greeter.BaseType.Name);
-        MethodReference called = greeter.Methods.Single(method => method.Name == nameof(Greeter.StartAsync))
-            .Body.Instructions.Select(at => at.Operand).OfType<MethodReference>().Single();
-        Assert.Equal(Simulated.FullName, called.DeclaringType.FullName);
+        Assert.Equal(Simulated.FullName, BaseCalledBy(greeter));
     }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_base_class_in_another_project_counts_if_that_project_is_rewritten_too(bool isRewritten)
+    {
+        ModuleDefinition application = ModuleDefinition.ReadModule(typeof(Greeter).Assembly.Location);
+        TypeDefinition greeter = Find(application, nameof(Greeter));
+        greeter.BaseType = new TypeReference("", "Worker", application, new AssemblyNameReference("Common", new()));
+
+        BackgroundServices.Rebase(greeter, Simulated, _ => isRewritten ? Find(application, nameof(Worker)) : null);
+
+        Assert.Equal(isRewritten ? Simulated.FullName : typeof(BackgroundService).FullName, BaseCalledBy(greeter));
+    }
+
+    private static string BaseCalledBy(TypeDefinition greeter) =>
+        greeter.Methods.Single(method => method.Name == nameof(Greeter.StartAsync))
+            .Body.Instructions.Select(at => at.Operand).OfType<MethodReference>().Single().DeclaringType.FullName;
 
     private static TypeDefinition Find(ModuleDefinition application, string name) =>
         application.GetTypes().Single(type =>

@@ -31,6 +31,10 @@ internal static class TimeCode
         later.CancelAfter(TimeSpan.FromSeconds(1));
         await Assert.ThrowsAsync<TaskCanceledException>(() => Task.Delay(2_000, later.Token));
 
+        using var reused = new CancellationTokenSource(1_000);
+        Assert.True(reused.TryReset());
+        await Task.Delay(2_000, reused.Token);
+
         await Assert.ThrowsAsync<TimeoutException>(
             () => new TaskCompletionSource().Task.WaitAsync(TimeSpan.FromMilliseconds(50)));
         using var gate = new SemaphoreSlim(initialCount: 0);

@@ -9,7 +9,16 @@ internal static class CancellationCalls
 {
     private static readonly ConditionalWeakTable<CancellationTokenSource, ITimer> Timers = new();
 
-    public static CancellationTokenSource New(TimeSpan delay) => new(delay, AmbientClock.Current);
+    public static CancellationTokenSource New(TimeSpan delay)
+    {
+        if (Running.Process is null || delay <= TimeSpan.Zero)
+            return new(delay);
+
+        // .NET cannot reset a source that has the timer of another clock.
+        var source = new CancellationTokenSource();
+        CancelAfter(source, delay);
+        return source;
+    }
 
     public static CancellationTokenSource New(int millisecondsDelay) =>
         New(TimeSpan.FromMilliseconds(millisecondsDelay));

@@ -5,7 +5,7 @@ namespace Coordination.Testing.UserCode;
 /// <summary>A semaphore of one run, and the code that waits for it, in its order.</summary>
 internal sealed class SemaphoreLine(SemaphoreSlim semaphore)
 {
-    private readonly Queue<Completion<bool>> _waiting = new();
+    private readonly Queue<(UserProcess Process, Completion<bool> Turn)> _waiting = new();
 
     public int CurrentCount => semaphore.CurrentCount;
 
@@ -19,7 +19,7 @@ internal sealed class SemaphoreLine(SemaphoreSlim semaphore)
             return false;
 
         var turn = new Completion<bool>(process.Clock);
-        _waiting.Enqueue(turn);
+        _waiting.Enqueue((process, turn));
         using ITimer limit = process.Clock.CreateTimer(
             static turn => ((Completion<bool>)turn!).TrySetResult(false), // Not null: it is the state passed in.
             turn, timeout, Timeout.InfiniteTimeSpan);
@@ -35,16 +35,16 @@ internal sealed class SemaphoreLine(SemaphoreSlim semaphore)
         return before;
     }
 
-    // As long as the semaphore has room. Code that has given up takes none.
+    // As long as the semaphore has room. Code that has given up or crashed takes none.
     private void Serve()
     {
-        while (_waiting.TryPeek(out Completion<bool>? next))
+        while (_waiting.TryPeek(out (UserProcess Process, Completion<bool> Turn) next))
         {
-            if (!next.IsDecided)
+            if (!next.Turn.IsDecided && !next.Process.IsCrashed)
             {
                 if (!semaphore.Wait(0))
                     return;
-                next.TrySetResult(true);
+                next.Turn.TrySetResult(true);
             }
 
             _waiting.Dequeue();

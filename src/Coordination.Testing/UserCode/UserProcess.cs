@@ -37,6 +37,9 @@ internal sealed class UserProcess : Simulator
     /// <summary>Runs tasks in items of this process.</summary>
     public ProcessScheduler Scheduler { get; }
 
+    /// <inheritdoc cref="SimulatedProcess.IsCrashed" />
+    public bool IsCrashed => _process.IsCrashed;
+
     /// <summary>The files of its machine.</summary>
     public MachineFiles Files => _process.Files;
 

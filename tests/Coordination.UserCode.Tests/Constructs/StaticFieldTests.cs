@@ -29,6 +29,20 @@ public sealed class StaticFieldTests
         });
 
     [Fact]
+    public Task A_process_that_has_crashed_while_it_waited_takes_no_permit() =>
+        Simulation.RunAsync(seed: 1, async simulation =>
+        {
+            await Gate.WaitAsync();
+            SimulatedProcess waiter = simulation.Spawn("waiter", _ => Gate.WaitAsync());
+            await Task.Delay(1_000);
+
+            waiter.Crash();
+            Gate.Release();
+
+            Assert.Equal(1, Gate.CurrentCount);
+        });
+
+    [Fact]
     public async Task Each_run_begins_with_the_first_count_of_a_semaphore()
     {
         for (ulong seed = 1; seed <= 2; seed++)

@@ -25,8 +25,8 @@ internal sealed class LogLines
         }
 
         begun.Write(piece);
-        if (begun.WrittenCount >= LongestPart)
-            lines.Add(Finish(begun, isError));
+        if (begun.WrittenCount > LongestPart)
+            lines.Add(TakePart(begun, isError));
         return lines;
     }
 
@@ -39,6 +39,18 @@ internal sealed class LogLines
         if (_errors.WrittenCount > 0)
             lines.Add(Finish(_errors, isError: true));
         return lines;
+    }
+
+    // The last character stays. It may be incomplete, and without it the rest could look like an empty line.
+    private static ContainerLogLine TakePart(ArrayBufferWriter<byte> begun, bool isError)
+    {
+        ReadOnlySpan<byte> text = begun.WrittenSpan is [.. var before, (byte)'\r'] ? before : begun.WrittenSpan;
+        _ = Rune.DecodeLastFromUtf8(text, out _, out int lastBytes);
+        var part = new ContainerLogLine { Text = Encoding.UTF8.GetString(text[..^lastBytes]), IsError = isError };
+        byte[] rest = [.. begun.WrittenSpan[(text.Length - lastBytes)..]];
+        begun.Clear();
+        begun.Write(rest);
+        return part;
     }
 
     private static ContainerLogLine Finish(ArrayBufferWriter<byte> begun, bool isError)

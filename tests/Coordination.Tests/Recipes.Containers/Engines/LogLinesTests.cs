@@ -1,3 +1,4 @@
+using System.Text;
 using Coordination.Recipes.Containers.Engines;
 using Coordination.Recipes.Containers.Engines.DockerApi;
 
@@ -22,8 +23,24 @@ public sealed class LogLinesTests
         byte[] piece = new byte[LogLines.LongestPart];
         piece.AsSpan().Fill((byte)'x');
 
-        Assert.Equal(LogLines.LongestPart, Assert.Single(_lines.Add(piece, isError: false)).Text.Length);
-        Assert.Empty(_lines.End());
+        Assert.Empty(_lines.Add(piece, isError: false));
+        Assert.Equal(LogLines.LongestPart, Assert.Single(_lines.Add("y"u8, isError: false)).Text.Length);
+        Assert.Equal([Line("y")], _lines.End());
+    }
+
+    [Theory, InlineData("x"), InlineData("ë"), InlineData("東"), InlineData("😀")]
+    public void Parts_lose_no_character_and_add_no_empty_line(string last)
+    {
+        for (int before = LogLines.LongestPart - 4; before <= LogLines.LongestPart; before++)
+        {
+            string text = new string('x', before) + last;
+
+            ContainerLogLine[] parts =
+                [.. Encoding.UTF8.GetBytes(text + "\r\n").SelectMany(one => _lines.Add([one], isError: false))];
+
+            Assert.Equal(text, string.Concat(parts.Select(part => part.Text)));
+            Assert.DoesNotContain(Line(""), parts);
+        }
     }
 
     private static ContainerLogLine Line(string text, bool isError = false) => new() { Text = text, IsError = isError };

@@ -37,7 +37,7 @@ internal sealed class InstanceDocument
 
     public string[]? Tags { get; set; }
 
-    public SortedDictionary<string, string>? Meta { get; set; }
+    public IDictionary<string, string>? Meta { get; set; }
 
     public static InstanceDocument Of(ContainerInstance instance) => new()
     {

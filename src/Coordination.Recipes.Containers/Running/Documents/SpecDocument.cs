@@ -17,9 +17,10 @@ internal sealed class SpecDocument
 
     public string[]? EntryPoint { get; set; }
 
-    public SortedDictionary<string, string>? Environment { get; set; }
+    // Not a SortedDictionary: the reader would create one that compares keys by the culture, and merges some.
+    public IDictionary<string, string>? Environment { get; set; }
 
-    public SortedDictionary<string, string>? Labels { get; set; }
+    public IDictionary<string, string>? Labels { get; set; }
 
     public PortDocument[]? Ports { get; set; }
 

@@ -46,6 +46,12 @@ public sealed class RunCodecTests
         Order = 2,
     };
 
+    // A Thai culture takes DB_HOST and DB__HOST for one key. The suites run without cultures, so this looks at types.
+    [Fact]
+    public void No_document_is_read_into_a_dictionary_that_compares_by_the_culture() => Assert.DoesNotContain(
+        typeof(SpecDocument).Assembly.GetTypes().SelectMany(type => type.GetProperties()),
+        property => property.CanWrite && property.PropertyType == typeof(SortedDictionary<string, string>));
+
     [Fact]
     public void A_request_holds_all_that_is_asked()
     {

@@ -19,6 +19,9 @@ internal sealed record RunPast
     /// </summary>
     public ContainerLimits? Limits { get; init; }
 
+    /// <summary>Whether a change of the limits has failed since the last attempt to start.</summary>
+    public bool HasUpdateFailed { get; init; }
+
     /// <summary>When the last run that was examined had started, as the engine writes it.</summary>
     public string ExaminedStart { get; init; } = "";
 

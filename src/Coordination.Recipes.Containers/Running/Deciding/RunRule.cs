@@ -20,7 +20,9 @@ internal static class RunRule
             return next;
 
         // An attempt has failed. Whatever follows waits for the end of the pause.
-        bool isToRun = next.Step is RunStep.Pull or RunStep.Create or RunStep.Start;
+        bool isToRun = next.Step is RunStep.Pull or RunStep.Create or RunStep.Start
+            || (next.Step == RunStep.Update
+                && sight.Container?.Status is ContainerStatus.Created or ContainerStatus.Exited);
         return new RunDecision(
             RunStep.Rest, isToRun ? ContainerRunState.BackingOff : next.State, sight.Past.RetryAt);
     }
@@ -97,8 +99,15 @@ internal static class RunRule
         }
     }
 
-    private static RunDecision Start(RunSight sight) =>
-        HoldBack(sight) ?? new RunDecision(RunStep.Start, ContainerRunState.Starting);
+    // New limits come first: with the old ones, the container may never run for long enough to be seen running.
+    private static RunDecision Start(RunSight sight) => HoldBack(sight) ?? new RunDecision(
+        HasLimits(sight) || sight.Past.HasUpdateFailed ? RunStep.Start : RunStep.Update, ContainerRunState.Starting);
+
+    private static bool HasLimits(RunSight sight)
+    {
+        ContainerLimits limits = sight.Request.Spec.Limits;
+        return limits == NoLimits || limits == (sight.Past.Limits ?? sight.Container?.Limits);
+    }
 
     /// <summary>Returns the wait for the claim or for the turn to start; null if there is none.</summary>
     private static RunDecision? HoldBack(RunSight sight) => sight switch
@@ -118,8 +127,6 @@ internal static class RunRule
             ContainerHealth.Unhealthy => ContainerRunState.Unhealthy,
             _ => ContainerRunState.Running,
         };
-        ContainerLimits limits = request.Spec.Limits;
-        bool isLimited = limits == NoLimits || limits == (sight.Past.Limits ?? container.Limits);
-        return isLimited ? Rest(state) : new RunDecision(RunStep.Update, state);
+        return HasLimits(sight) ? Rest(state) : new RunDecision(RunStep.Update, state);
     }
 }

@@ -41,7 +41,7 @@ internal sealed class RunActor(
                 return await CreateAsync(sight, cancellationToken).ConfigureAwait(false);
             case RunStep.Start:
                 await engine.StartAsync(id, cancellationToken).ConfigureAwait(false);
-                return AfterStart(sight, past);
+                return AfterStart(sight, past with { HasUpdateFailed = false });
             case RunStep.Update:
                 ContainerLimits limits = sight.Request.Spec.Limits;
                 await engine.UpdateAsync(id, limits, cancellationToken).ConfigureAwait(false);
@@ -68,7 +68,8 @@ internal sealed class RunActor(
     /// <param name="now">The time since the start of the runner.</param>
     public RunPast AfterFailure(RunStep step, RunSight sight, Exception failure, TimeSpan now)
     {
-        RunPast next = sight.Past.AfterFailure(failure.Message, now, BackOff);
+        RunPast next =
+            sight.Past.AfterFailure(failure.Message, now, BackOff) with { HasUpdateFailed = step == RunStep.Update };
         return step switch
         {
             // The image was pulled, but somebody has removed it since.

@@ -137,6 +137,26 @@ public sealed class RunRuleTests
         Assert.Equal(RunStep.Update, RunRule.Decide(sight).Step);
     }
 
+    [Theory, InlineData(ContainerStatus.Created), InlineData(ContainerStatus.Exited)]
+    public void New_limits_come_before_each_start_and_prevent_none(ContainerStatus status)
+    {
+        var actor = new RunActor(
+            new FakeEngine(TimeProvider.System), new ContainerRunnerOptions(), Runner, TimeProvider.System);
+        var asked = new ContainerLimits { MemoryBytes = 1 << 30 };
+        ContainerRequest request = RunnerWorld.Request();
+        RunWish wish = WishFor(request with { Spec = request.Spec with { Limits = asked } });
+        RunSight sight = SightOf(wish, TagOf(wish), status) with { Now = LongerThanAnyBackOff };
+        var refused = new ContainerEngineException(ContainerEngineError.Refused, "The step has failed.");
+        Assert.Equal(RunStep.Start, RunRule.Decide(sight with { Past = RunPast.None with { Limits = asked } }).Step);
+
+        foreach (RunStep expected in (RunStep[])[RunStep.Update, RunStep.Start, RunStep.Update])
+        {
+            Assert.Equal(expected, RunRule.Decide(sight).Step);
+            sight = sight with { Past = actor.AfterFailure(expected, sight, refused, TimeSpan.Zero) };
+            Assert.Equal(ContainerRunState.BackingOff, RunRule.Decide(sight with { Now = TimeSpan.Zero }).State);
+        }
+    }
+
     [Fact]
     public void A_container_that_is_never_started_again_has_failed_once()
     {

@@ -52,7 +52,8 @@ public sealed class PlacementSnapshot
     /// <param name="key">Any text.</param>
     /// <param name="replicas">
     /// The number of devices; null for that of the pool. A smaller number returns the first of the same devices, except
-    /// in rare cases of CRUSH.
+    /// in rare cases of CRUSH. With a greater number, <see cref="PlacementMap.Exchanges"/> can put two devices into one
+    /// failure domain.
     /// </param>
     public GroupPlacement Locate(string key, int? replicas = null) => LocateGroup(Map.GroupOf(key), replicas);
 
@@ -69,7 +70,9 @@ public sealed class PlacementSnapshot
         int[] raw = devices[..count];
         int upCount = KeepUp(group, locator, devices.AsSpan(0, count), out int upPrimary);
         int[] up = devices[..upCount];
-        int[] acting = [.. ServingInstead(group)];
+        int[] acting = Map.Acting.TryGetValue(group, out IReadOnlyList<int>? instead)
+            ? new int[replicas ?? instead.Count] : [];
+        acting = acting[..ServingInstead(group, acting)];
         int actingPrimary = acting.Length > 0 ? First(acting) : upPrimary;
         return new GroupPlacement(
             raw, First(raw), up, upPrimary, acting.Length > 0 ? acting : up, actingPrimary);
@@ -85,14 +88,8 @@ public sealed class PlacementSnapshot
     public int LocateServing(ReadOnlySpan<byte> key, Span<int> devices)
     {
         uint group = Map.GroupOf(key);
-        if (Map.Acting.ContainsKey(group))
-        {
-            int served = 0;
-            foreach (int device in ServingInstead(group).Take(devices.Length))
-                devices[served++] = device;
-            if (served > 0)
-                return served;
-        }
+        if (ServingInstead(group, devices) is > 0 and var served)
+            return served;
 
         GroupLocator locator = Map.Locator(devices.Length);
         int count = locator.Map(group, devices);
@@ -168,13 +165,22 @@ public sealed class PlacementSnapshot
         return first;
     }
 
-    /// <summary>Returns the devices that serve the group in place of its own while its data moves; none if it does not.
+    /// <summary>
+    /// Writes the devices that serve the group in place of its own while its data moves. Returns their number.
     /// </summary>
-    private IEnumerable<int> ServingInstead(uint group)
+    private int ServingInstead(uint group, Span<int> devices)
     {
         IReadOnlyList<int> acting = Map.Acting.GetValueOrDefault(group, []);
-        return Map.Pool.IsErasureCoded
-            ? acting.Select(device => IsUp(device) ? device : CrushItem.None) : acting.Where(IsUp);
+        int count = 0;
+        for (int i = 0; i < acting.Count && count < devices.Length; i++)
+        {
+            if (IsUp(acting[i]))
+                devices[count++] = acting[i];
+            else if (Map.Pool.IsErasureCoded)
+                devices[count++] = CrushItem.None;
+        }
+
+        return count;
     }
 
     private static int First(int[] devices)

@@ -41,8 +41,9 @@ internal sealed class GroupLocator
     {
         if (!_map.Exchanges.TryGetValue(group, out IReadOnlyList<(int From, int To)>? exchanges))
             return;
-        foreach ((int from, int to) in exchanges)
+        for (int i = 0; i < exchanges.Count; i++) // An enumerator would be allocated.
         {
+            (int from, int to) = exchanges[i];
             int index = devices.IndexOf(from);
             if (index >= 0 && !devices.Contains(to) && _map.EffectiveReweight(to) != Reweight.Out)
                 devices[index] = to;

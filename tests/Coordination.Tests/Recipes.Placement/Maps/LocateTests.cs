@@ -69,11 +69,24 @@ public sealed class LocateTests
         }
     }
 
-    [Fact]
-    public void Locating_allocates_nothing()
+    [Theory, InlineData(1, new[] { 7 }), InlineData(2, new[] { 7, 1 }), InlineData(null, new[] { 7, 1, 13, 19 })]
+    public void The_number_of_replicas_also_counts_while_the_data_moves(int? replicas, int[] expected)
     {
-        PlacementSnapshot snapshot = Snapshots.Of(Racks.Map().Balanced(), Enumerable.Range(0, 24));
+        PlacementMap map = Racks.Map().WithActing(new Dictionary<uint, IReadOnlyList<int>> { [0] = [7, 1, 13, 19] });
+
+        Assert.Equal(expected, Snapshots.Of(map, Enumerable.Range(0, 24)).LocateGroup(0, replicas).Acting);
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public void Locating_allocates_nothing(bool moves)
+    {
         byte[] key = "object"u8.ToArray();
+        PlacementMap map = Racks.Map();
+        uint group = map.GroupOf(key);
+        map = moves
+            ? map.WithActing(new Dictionary<uint, IReadOnlyList<int>> { [group] = [7, 1, 13] })
+            : map.WithExchanges(new Dictionary<uint, IReadOnlyList<(int, int)>> { [group] = [(0, 1)] });
+        PlacementSnapshot snapshot = Snapshots.Of(map, Enumerable.Range(0, 24));
         int[] devices = new int[3];
 
         long allocated = Allocations.Of(() =>

@@ -37,7 +37,7 @@ Console.WriteLine($"\n--- {Objects} objects are stored");
 var store = new ObjectStore(follower, cluster);
 for (int number = 0; number < Objects; number++)
     store.Put($"object-{number}", BitConverter.GetBytes(number));
-GroupPlacement where = follower.Current.Locate("object-17"); // Or replicas: 5, or however many.
+GroupPlacement where = follower.Current.Locate("object-17"); // Or replicas: 2, for the first two.
 Console.WriteLine($"object-17 is on devices {string.Join(", ", where.Acting)}; {where.ActingPrimary} is its primary.");
 
 Console.WriteLine("\n--- rack 3 dies");

@@ -125,7 +125,7 @@ public sealed class PlacementCluster
     public ValueTask<int> ApplyAsync(PlacementProposal proposal, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(proposal);
-        return _writer.ReplaceAsync(proposal.After, proposal.Version, cancellationToken);
+        return _writer.ReplaceAsync(proposal.After.Succeeding(proposal.Before), proposal.Version, cancellationToken);
     }
 
     /// <summary>

@@ -61,16 +61,27 @@ internal sealed class LeastMovement
         Dictionary<uint, IReadOnlyList<(int From, int To)>> pins = [];
         for (uint group = 0; group < drawn.Groups; group++)
         {
-            int[] draws = [.. drawn.Of(group)];
-            (int, int)[] exchanges = after.Pool.IsErasureCoded
-                ? [.. ExchangePath.Between(draws, Arrange(wanted[group], old.Of(group), draws), devices, group)]
-                : [.. draws.Except(wanted[group]).Zip(wanted[group].Except(draws))];
+            (int, int)[] exchanges =
+                ExchangesFor(after.Pool, group, [.. drawn.Of(group)], wanted[group], old.Of(group), devices);
             if (exchanges.Length > 0)
                 pins[group] = exchanges;
         }
 
         return bare.WithExchanges(pins);
     }
+
+    /// <summary>Returns the exchanges that give a group the wanted devices.</summary>
+    /// <param name="pool">The pool.</param>
+    /// <param name="group">The number of the group.</param>
+    /// <param name="draws">The devices that the rule chooses.</param>
+    /// <param name="wanted">The wanted devices.</param>
+    /// <param name="was">The devices that the group has had, in their positions.</param>
+    /// <param name="spares">See <see cref="ExchangePath"/>.</param>
+    public static (int From, int To)[] ExchangesFor(
+        Pool pool, uint group, int[] draws, List<int> wanted, ReadOnlySpan<int> was, int[] spares) =>
+        pool.IsErasureCoded
+            ? [.. ExchangePath.Between(draws, Arrange(wanted, was, draws), spares, group)]
+            : [.. draws.Except(wanted).Zip(wanted.Except(draws))];
 
     /// <summary>The exchanges of a plan, by group.</summary>
     public static Dictionary<uint, IReadOnlyList<(int From, int To)>> Exchanges(BalancePlan plan) =>

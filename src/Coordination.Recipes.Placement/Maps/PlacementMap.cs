@@ -65,7 +65,8 @@ public sealed class PlacementMap
 
     /// <summary>
     /// Exchanges of single devices (from, to) that apply after the rule, by group. They keep a placement balanced or
-    /// pinned (Ceph's <c>pg-upmap-items</c>).
+    /// pinned (Ceph's <c>pg-upmap-items</c>). A change of the hierarchy, the pool or a status replaces those that then
+    /// break a rule of the form "take, choose(leaf), emit".
     /// </summary>
     public IReadOnlyDictionary<uint, IReadOnlyList<(int From, int To)>> Exchanges { get; }
 
@@ -138,7 +139,7 @@ public sealed class PlacementMap
     }
 
     /// <summary>Returns the map with another hierarchy, without the statuses of devices that this lacks.</summary>
-    public PlacementMap With(CrushMap crush) => Copy(crush: crush);
+    public PlacementMap With(CrushMap crush) => StaleExchanges.Mend(this, Copy(crush: crush));
 
     /// <summary>Returns the map with an edited hierarchy.</summary>
     /// <param name="edit">The change. If it is refused, it throws a <see cref="CrushEditException"/>.</param>
@@ -152,7 +153,7 @@ public sealed class PlacementMap
     /// <exception cref="ArgumentException">
     /// The pool does not fit the map, or its rule does not end at devices, as that of this map does.
     /// </exception>
-    public PlacementMap With(Pool pool) => Copy(pool: pool);
+    public PlacementMap With(Pool pool) => StaleExchanges.Mend(this, Copy(pool: pool));
 
     /// <summary>Returns the map with another status of some devices.</summary>
     /// <exception cref="ArgumentException">A device is not in the hierarchy, or a part is above 1.0.</exception>
@@ -168,7 +169,7 @@ public sealed class PlacementMap
             statuses[device] = status;
         }
 
-        return Copy(statuses: statuses);
+        return StaleExchanges.Mend(this, Copy(statuses: statuses));
     }
 
     /// <summary>Returns the map with some devices in or out. Their reweight and affinity stay.</summary>
@@ -202,8 +203,8 @@ public sealed class PlacementMap
     /// <see cref="UpmapBalancer"/>.
     /// </summary>
     /// <exception cref="ArgumentException">The rule is not of the form "take, choose(leaf), emit".</exception>
-    public PlacementMap Balanced() =>
-        WithExchanges(LeastMovement.Exchanges(UpmapBalancer.Balance(ToOsdMap(), Pool.Id)));
+    public PlacementMap Balanced() => WithExchanges(
+        LeastMovement.Exchanges(UpmapBalancer.Balance(StaleExchanges.Mend(this, this).ToOsdMap(), Pool.Id)));
 
     /// <summary>Lists the reasons why the rule cannot place all replicas; none if it can.</summary>
     /// <param name="replicas">The number of replicas; null for that of the pool.</param>
@@ -223,7 +224,7 @@ public sealed class PlacementMap
         }
 
         foreach ((uint group, IReadOnlyList<(int From, int To)> exchanges) in Exchanges)
-            map.UpmapItems[new PlacementGroupId(Pool.Id, group)] = exchanges;
+            map.UpmapItems[new PlacementGroupId(Pool.Id, group)] = [.. exchanges.Where(one => Contains(one.To))];
         foreach ((uint group, IReadOnlyList<int> devices) in Acting)
             map.TemporaryPlacements[new PlacementGroupId(Pool.Id, group)] = devices;
         return map;
@@ -239,6 +240,9 @@ public sealed class PlacementMap
     /// <summary>Returns the map with one more remembered change, and without the oldest.</summary>
     internal PlacementMap Remembering(ChangeId change) =>
         Copy(changes: [.. Changes.TakeLast(PlacementLimits.RememberedChanges - 1), change]);
+
+    /// <summary>Returns the map with the remembered changes of the one that it replaces.</summary>
+    internal PlacementMap Succeeding(PlacementMap before) => Copy(changes: before.Changes);
 
     private PlacementMap Copy(
         CrushMap? crush = null,

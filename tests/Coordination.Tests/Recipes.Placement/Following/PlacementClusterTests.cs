@@ -29,6 +29,17 @@ public sealed class PlacementClusterTests
         Assert.Same(updates.Current.After, follower.Current);
     });
 
+    // A writer that has lost its answer looks for its change there, and would make it again.
+    [Fact]
+    public Task A_change_to_an_unrelated_map_keeps_the_remembered_changes() => RunAsync(async (cluster, _) =>
+    {
+        await cluster.ChangeAsync(map => map.With(DeviceStanding.Out, 3));
+
+        PlacementProposal reset = await cluster.ChangeAsync(_ => Racks.Map());
+
+        Assert.Equal(reset.Before.Changes, (await cluster.ReadAsync()).Map.Changes.SkipLast(1));
+    });
+
     [Fact]
     public async Task A_change_over_a_slow_line_gets_in_beside_many_over_fast_ones()
     {

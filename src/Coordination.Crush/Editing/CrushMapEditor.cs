@@ -65,6 +65,7 @@ public sealed class CrushMapEditor
     }
 
     /// <summary>Removes a device from every bucket that holds it, or removes an empty bucket.</summary>
+    /// <remarks>A bucket is refused if a rule starts from it, with or without a device class.</remarks>
     /// <exception cref="CrushEditException">The change was refused; the map is unchanged.</exception>
     public CrushMapEditor Remove(string name) => Apply(draft =>
     {

@@ -47,13 +47,17 @@ internal static class RuleTemplates
         Add(draft, name, rule);
     }
 
-    /// <summary>Whether a rule starts from the item.</summary>
+    /// <summary>Whether a rule starts from the item, with or without a device class.</summary>
     public static bool IsTaken(MapDraft draft, int item)
     {
+        var shadows = draft.ShadowIds.GetValueOrDefault(item, []);
         foreach (Rule rule in draft.Rules.OfType<Rule>())
         {
-            if (rule.Steps.Contains(new RuleStep(RuleOp.Take, item)))
-                return true;
+            foreach (RuleStep step in rule.Steps)
+            {
+                if (step.Op == RuleOp.Take && (step.Arg1 == item || shadows.ContainsValue(step.Arg1)))
+                    return true;
+            }
         }
         return false;
     }

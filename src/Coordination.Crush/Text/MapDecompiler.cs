@@ -24,7 +24,7 @@ internal sealed class MapDecompiler(CrushMap map, CephRelease release)
         }
         Line("\n# types");
         foreach (var (id, name) in map.TypeNames)
-            Line($"type {id} {name}");
+            Line($"type {Number(id)} {name}");
         Line("\n# buckets");
         foreach (Bucket bucket in map.Buckets)
             WriteWithItems(bucket);
@@ -52,11 +52,11 @@ internal sealed class MapDecompiler(CrushMap map, CephRelease release)
     private void WriteBucket(Bucket bucket)
     {
         Line($"{TypeName(bucket.Type)} {ItemName(bucket.Id)} {{");
-        Line($"\tid {bucket.Id}\t\t# do not change unnecessarily");
+        Line($"\tid {Number(bucket.Id)}\t\t# do not change unnecessarily");
         if (map.Draft.ShadowIds.TryGetValue(bucket.Id, out var shadows))
         {
             foreach (var (classId, shadow) in shadows)
-                Line($"\tid {shadow} class {map.ClassNames[classId]}\t\t# do not change unnecessarily");
+                Line($"\tid {Number(shadow)} class {map.ClassNames[classId]}\t\t# do not change unnecessarily");
         }
         Line($"\t# weight {Weight(bucket.Weight.Fixed)}");
         Line($"\talg {Words.Of(bucket.Algorithm)}{Advice(bucket)}");
@@ -84,7 +84,7 @@ internal sealed class MapDecompiler(CrushMap map, CephRelease release)
             return;
         Line($"rule {map.RuleNames[id]} {{");
         Line($"\tid {id}");
-        Line($"\ttype {Words.Of(rule.Kind) ?? ((int)rule.Kind).ToString(CultureInfo.InvariantCulture)}");
+        Line($"\ttype {Words.Of(rule.Kind) ?? Number((int)rule.Kind)}");
         if (release < CephRelease.Tentacle)
         {
             Line($"\tmin_size {rule.MinSize}");
@@ -100,12 +100,12 @@ internal sealed class MapDecompiler(CrushMap map, CephRelease release)
         RuleOp.Noop => "noop",
         RuleOp.Take => $"take {TakeText(step.Arg1)}",
         RuleOp.Emit => "emit",
-        RuleOp.ChooseFirstn => $"choose firstn {step.Arg1} type {TypeName(step.Arg2)}",
-        RuleOp.ChooseIndep => $"choose indep {step.Arg1} type {TypeName(step.Arg2)}",
-        RuleOp.ChooseleafFirstn => $"chooseleaf firstn {step.Arg1} type {TypeName(step.Arg2)}",
-        RuleOp.ChooseleafIndep => $"chooseleaf indep {step.Arg1} type {TypeName(step.Arg2)}",
-        RuleOp.ChooseMsr => $"choosemsr {step.Arg1} type {TypeName(step.Arg2)}",
-        _ => $"{Words.OfSet(step.Op) ?? $"unknown_{(int)step.Op}"} {step.Arg1}",
+        RuleOp.ChooseFirstn => $"choose firstn {Number(step.Arg1)} type {TypeName(step.Arg2)}",
+        RuleOp.ChooseIndep => $"choose indep {Number(step.Arg1)} type {TypeName(step.Arg2)}",
+        RuleOp.ChooseleafFirstn => $"chooseleaf firstn {Number(step.Arg1)} type {TypeName(step.Arg2)}",
+        RuleOp.ChooseleafIndep => $"chooseleaf indep {Number(step.Arg1)} type {TypeName(step.Arg2)}",
+        RuleOp.ChooseMsr => $"choosemsr {Number(step.Arg1)} type {TypeName(step.Arg2)}",
+        _ => $"{Words.OfSet(step.Op) ?? $"unknown_{Number((int)step.Op)}"} {Number(step.Arg1)}",
     };
 
     private string TakeText(int item)
@@ -134,7 +134,7 @@ internal sealed class MapDecompiler(CrushMap map, CephRelease release)
 
     private void WriteEntry(int slot, WeightSetEntry entry)
     {
-        Line($"  {{\n    bucket_id {CrushItem.Slot(slot)}");
+        Line($"  {{\n    bucket_id {Number(CrushItem.Slot(slot))}");
         if (entry.PositionCount > 0)
         {
             Line("    weight_set [");
@@ -143,13 +143,16 @@ internal sealed class MapDecompiler(CrushMap map, CephRelease release)
             Line("    ]");
         }
         if (entry.Ids.Length > 0)
-            Line($"    ids [ {string.Join(' ', entry.Ids.ToArray())} ]");
+            Line($"    ids [ {string.Join(' ', entry.Ids.ToArray().Select(Number))} ]");
         Line("  }");
     }
 
+    /// <summary>Writes a number that may be negative. Some cultures have another minus sign.</summary>
+    private static string Number(int value) => value.ToString(CultureInfo.InvariantCulture);
+
     private string Weight(uint weight) => WeightText.Format(weight, Decimals);
 
-    private string TypeName(int type) => map.TypeNames[type] ?? $"type{type}";
+    private string TypeName(int type) => map.TypeNames[type] ?? $"type{Number(type)}";
 
     private string ItemName(int item) =>
         map.ItemNames[item] ?? (item >= 0 ? $"device{item}" : $"bucket{CrushItem.Slot(item)}");

@@ -4,6 +4,11 @@ namespace Coordination.Crush;
 public static class RuleDiagnosis
 {
     /// <summary>The reasons, as sentences. The list is empty if the hierarchy has room for every replica.</summary>
+    /// <remarks>
+    /// A small bucket is a reason even if only some inputs draw it. The number of tries and weight sets are not
+    /// considered, so the mapper may give up on an input though there is room. A multi-step-retry rule may also fall
+    /// short without a reason: a retry after a device that is out can use up a bucket that other positions need.
+    /// </remarks>
     /// <param name="map">The map.</param>
     /// <param name="ruleId">The rule.</param>
     /// <param name="replicas">The number of devices that each input asks for.</param>
@@ -14,95 +19,54 @@ public static class RuleDiagnosis
         ArgumentNullException.ThrowIfNull(map);
         if (map.FindRule(ruleId) is not { } rule)
             return [$"Rule {ruleId} does not exist."];
+        if (!rule.Steps.ToArray().Any(step => step.Op == RuleOp.Emit))
+            return ["The rule has no emit step, so it places nothing."];
+        if (rule.IsMsr && !MsrShape.TryRead(rule, map.Tunables, out _))
+            return ["The multi-step-retry rule is not of the form \"take, choosemsr, emit\", so it places nothing."];
         reweights ??= Reweight.Full(map);
         List<string> reasons = [];
-        List<int> working = [];
-        long emitted = 0;
-        bool emits = false;
-        foreach (RuleStep step in rule.Steps)
+        int room = Math.Clamp(replicas, 0, CrushLimits.MaxReplicas), size = room, found = 0;
+        foreach (var (start, steps) in Blocks(rule))
         {
-            if (step.Op == RuleOp.Take)
-                working = Take(map, step.Arg1, reasons);
-            else if (step.IsChoose || step.Op == RuleOp.ChooseMsr)
-                working = Choose(map, step, replicas, working, reweights, reasons);
-            else if (step.Op == RuleOp.Emit)
-                (emitted, emits, working) = (emitted + working.Count, true, []);
-        }
-        if (!emits)
-            reasons.Add("The rule has no emit step, so it places nothing.");
-        else if (emitted < replicas && reasons.Count == 0)
-            reasons.Add($"The rule emits {emitted} devices, but {replicas} are asked for.");
-        return reasons;
-    }
-
-    private static List<int> Take(CrushMap map, int item, List<string> reasons)
-    {
-        if (map.FindBucket(item) is not null || (item >= 0 && item < map.MaxDevices))
-            return [item];
-        reasons.Add($"The rule takes item {item}, which does not exist.");
-        return [];
-    }
-
-    /// <summary>The items that the step can choose, as often as they are wanted. The next step works on them.</summary>
-    private static List<int> Choose(CrushMap map, RuleStep step, int replicas, List<int> working,
-        IReadOnlyList<uint> reweights, List<string> reasons)
-    {
-        List<int> chosen = [];
-        int wanted = step.Arg1 > 0 ? step.Arg1 : step.Arg1 + replicas;
-        string type = map.TypeNames[step.Arg2] ?? $"type {step.Arg2}";
-        foreach (int item in working)
-        {
-            if (map.FindBucket(item) is not { } bucket)
+            if (map.FindBucket(start) is null && (start < 0 || start >= map.MaxDevices))
             {
-                reasons.Add($"Nothing can be chosen below {Name(map, item)}, which is a device.");
+                reasons.Add($"The rule takes item {start}, which does not exist.");
                 continue;
             }
-            List<int> all = [.. Below(map, bucket, step.Arg2).Distinct()];
-            List<int> usable = [.. all.Where(i => IsUsable(map, i, reweights))];
-            if (usable.Count < wanted)
+            var choice = new WorstChoice(map, steps, size, reweights);
+            if (rule.IsMsr)
             {
-                string lost = all.Count == usable.Count ? ""
-                    : $" ({all.Count} in all, but {all.Count - usable.Count} without weight or out)";
-                string where = Name(map, item);
-                reasons.Add($"{wanted} of type {type} are wanted below {where}, which has {usable.Count}{lost}.");
+                int positions = Math.Min(room, MsrShape.Total(steps, size));
+                (found, room) = (found + choice.Least(start, 0, positions), room - positions);
             }
-            chosen.AddRange(usable.Take(wanted));
+            else
+            {
+                List<int> emitted = [.. choice.Run(start).Take(room)];
+                (found, room) = (found + emitted.Count(item => item != CrushItem.None), room - emitted.Count);
+            }
+            reasons.AddRange(choice.Shortages);
         }
-        return chosen;
+        if (found >= replicas)
+            return [];
+        return reasons.Count > 0 ? [.. reasons.Distinct()]
+            : [$"The rule emits {found} devices, but {replicas} are asked for."];
     }
 
-    private static IEnumerable<int> Below(CrushMap map, Bucket bucket, int type)
+    /// <summary>For each emit step: the item that the rule has taken, and the choose steps after that.</summary>
+    private static IEnumerable<(int Start, RuleStep[] Steps)> Blocks(Rule rule)
     {
-        for (int i = 0; i < bucket.Items.Length; i++)
+        int? start = null;
+        List<RuleStep> steps = [];
+        foreach (RuleStep step in rule.Steps.ToArray())
         {
-            int item = bucket.Items[i];
-            Bucket? child = map.FindBucket(item);
-            if ((child?.Type ?? 0) == type)
-            {
-                if (bucket.ItemWeights[i] > 0)
-                    yield return item;
-            }
-            else if (child is not null)
-            {
-                foreach (int below in Below(map, child, type))
-                    yield return below;
-            }
+            if (step.Op == RuleOp.Take)
+                (start, steps) = (step.Arg1, []);
+            if (rule.IsMsr ? step.Op == RuleOp.ChooseMsr : step.IsChoose)
+                steps.Add(step);
+            if (step.Op != RuleOp.Emit || start is not { } taken)
+                continue;
+            yield return (taken, [.. steps]);
+            start = null;
         }
     }
-
-    /// <summary>Whether a device is in, or some device below a bucket is, with weight all the way down.</summary>
-    private static bool IsUsable(CrushMap map, int item, IReadOnlyList<uint> reweights)
-    {
-        if (map.FindBucket(item) is not { } bucket)
-            return item < reweights.Count && reweights[item] > 0;
-        for (int i = 0; i < bucket.Items.Length; i++)
-        {
-            if (bucket.ItemWeights[i] > 0 && IsUsable(map, bucket.Items[i], reweights))
-                return true;
-        }
-        return false;
-    }
-
-    private static string Name(CrushMap map, int item) =>
-        map.ItemNames[item] is { } name ? $"'{name}'" : $"item {item}";
 }

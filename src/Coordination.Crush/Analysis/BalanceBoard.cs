@@ -12,13 +12,14 @@ internal sealed class BalanceBoard
 
     private readonly RuleTargets _targets;
     private readonly int[][] _groups;
+    private readonly bool[] _isPinned;
     private readonly Dictionary<int, double> _target = [];
     private readonly Dictionary<int, List<int>> _held = [];
     private readonly SortedSet<(double Deviation, int Device)> _order = [];
 
-    public BalanceBoard(RuleTargets targets, IReadOnlyDictionary<int, double> target, int[][] groups)
+    public BalanceBoard(RuleTargets targets, IReadOnlyDictionary<int, double> target, int[][] groups, bool[] isPinned)
     {
-        (_targets, _groups) = (targets, groups);
+        (_targets, _groups, _isPinned) = (targets, groups, isPinned);
         foreach (var (device, goal) in target)
             (_target[device], _held[device]) = (goal, []);
         for (int g = 0; g < groups.Length; g++)
@@ -155,6 +156,8 @@ internal sealed class BalanceBoard
 
     private bool MayMove(int group, int from, int to)
     {
+        if (_isPinned[group])
+            return false;
         int domain = _targets.DomainOf(to);
         foreach (int device in _groups[group])
         {

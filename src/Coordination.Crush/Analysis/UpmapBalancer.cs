@@ -10,6 +10,10 @@ public static class UpmapBalancer
     /// <summary>
     /// Proposes exchanges of devices for single groups of a pool. It starts from the pool's present exchanges.
     /// </summary>
+    /// <remarks>
+    /// The exchanges apply after <see cref="OsdMap.Upmaps"/>. If an entry there names a device that is out, the cluster
+    /// ignores the exchanges of that group, so the plan has none for it.
+    /// </remarks>
     /// <param name="cluster">The map, the pools and the states of the devices.</param>
     /// <param name="poolId">The pool.</param>
     /// <exception cref="KeyNotFoundException">The pool does not exist.</exception>
@@ -26,16 +30,19 @@ public static class UpmapBalancer
         RuleTargets targets = RuleTargets.Of(cluster.Crush, pool.RuleId, cluster.Reweights())
             ?? throw new ArgumentException($"Rule {pool.RuleId} has no single failure domain.", nameof(poolId));
         var groups = (int)pool.PgNum;
-        int[][] raw = new int[groups][], now = new int[groups][];
+        int[][] start = new int[groups][], now = new int[groups][];
+        var isPinned = new bool[groups];
         for (int g = 0; g < groups; g++)
         {
             var id = new PlacementGroupId(poolId, (uint)g);
-            raw[g] = cluster.RawOf(id);
-            now[g] = cluster.WithUpmaps(id, raw[g]);
+            int[] raw = cluster.RawOf(id);
+            int[]? exchangeable = cluster.BeforeExchanges(id, raw);
+            (start[g], isPinned[g]) = (exchangeable ?? raw, exchangeable is null);
+            now[g] = cluster.WithUpmaps(id, raw);
         }
 
         var board = new BalanceBoard(targets, targets.Targets(groups, pool.Size),
-            [.. now.Select(d => (int[])d.Clone())]);
+            [.. now.Select(d => (int[])d.Clone())], isPinned);
         double before = board.Deviation;
         List<int> unreachable = board.Level();
         var items = new Dictionary<PlacementGroupId, IReadOnlyList<(int, int)>>();
@@ -50,8 +57,8 @@ public static class UpmapBalancer
             // The order within a replicated group does not matter; a target that is in the list already would be
             // ignored.
             (int, int)[] exchanges = pool.IsErasureCoded
-                ? [.. ExchangePath.Between(raw[g], then, devices, (uint)g)]
-                : [.. raw[g].Except(then).Zip(then.Except(raw[g]))];
+                ? [.. ExchangePath.Between(start[g], then, devices, (uint)g)]
+                : [.. start[g].Except(then).Zip(then.Except(start[g]))];
             if (exchanges.Length > 0)
                 items[new PlacementGroupId(poolId, (uint)g)] = exchanges;
         }

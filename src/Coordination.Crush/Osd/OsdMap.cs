@@ -109,6 +109,14 @@ public sealed class OsdMap
         return [.. Raw(pool, pool.InputOf(id.Number))];
     }
 
+    /// <summary>The devices that the exchanges of a group start from; null if its exchanges have no effect.</summary>
+    internal int[]? BeforeExchanges(PlacementGroupId id, int[] raw)
+    {
+        if (!Upmaps.TryGetValue(id, out var whole))
+            return raw;
+        return whole.Any(IsOut) ? null : [.. whole];
+    }
+
     internal int[] WithUpmaps(PlacementGroupId id, int[] raw)
     {
         List<int> devices = [.. raw];

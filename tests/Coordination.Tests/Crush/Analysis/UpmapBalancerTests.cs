@@ -56,6 +56,34 @@ public sealed class UpmapBalancerTests
         Assert.Equal(cluster.UpmapItems.Count, again.UpmapItems.Count);
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public void Exchanges_start_from_the_complete_placement_of_a_group(bool isErasureCoded)
+    {
+        OsdMap cluster = Cluster(hosts: 10, perHost: 3, groups: 256, new System.Random(2));
+        cluster.Pools[1] = cluster.Pools[1] with { IsErasureCoded = isErasureCoded };
+        for (uint g = 0; g < 64; g++)
+            cluster.Upmaps[new PlacementGroupId(1, g)] = [0, 3, 6];
+
+        BalancePlan plan = UpmapBalancer.Balance(cluster, 1);
+
+        Assert.Empty(plan.Unreachable);
+        CheckCarriedOut(cluster, plan);
+    }
+
+    [Fact]
+    public void A_group_does_not_move_if_its_complete_placement_has_a_device_that_is_out()
+    {
+        OsdMap cluster = Cluster(hosts: 10, perHost: 3, groups: 256, new System.Random(2));
+        cluster[30] = DeviceState.Healthy with { Reweight = Reweight.Out };
+        for (uint g = 0; g < 64; g++)
+            cluster.Upmaps[new PlacementGroupId(1, g)] = [0, 3, 30];
+
+        BalancePlan plan = UpmapBalancer.Balance(cluster, 1);
+
+        Assert.DoesNotContain(plan.UpmapItems.Keys, cluster.Upmaps.ContainsKey);
+        CheckCarriedOut(cluster, plan);
+    }
+
     [Fact]
     public void A_heavy_domain_is_asked_for_no_more_than_it_can_hold()
     {

@@ -1,7 +1,9 @@
 namespace Coordination.Crush;
 
 /// <summary>The changes that an <see cref="UpmapBalancer"/> proposes for a pool.</summary>
-/// <param name="UpmapItems">Exchanges per placement group. They replace the pool's present exchanges.</param>
+/// <param name="UpmapItems">
+/// Exchanges per placement group. They replace all present exchanges of the pool: remove those of unlisted groups.
+/// </param>
 /// <param name="ReplicasMoved">The number of replicas that the plan copies.</param>
 /// <param name="DeviationBefore">
 /// The greatest distance of a device from its target at present, in placement groups.

@@ -20,6 +20,8 @@ public static class UpmapBalancer
     /// <exception cref="ArgumentException">The pool's rule is not of the form "take, choose(leaf), emit".</exception>
     /// <example><code>
     /// BalancePlan plan = UpmapBalancer.Balance(cluster, poolId: 1);
+    /// foreach (PlacementGroupId group in cluster.UpmapItems.Keys.Where(id =&gt; id.Pool == 1).ToList())
+    ///     cluster.UpmapItems.Remove(group); // The plan replaces all exchanges of the pool.
     /// foreach ((PlacementGroupId group, IReadOnlyList&lt;(int From, int To)&gt; exchanges) in plan.UpmapItems)
     ///     cluster.UpmapItems[group] = exchanges;
     /// </code></example>

@@ -54,6 +54,8 @@ public sealed class CrushExampleTests
         Assert.Equal(2, placement.Acting.Count);
 
         BalancePlan plan = UpmapBalancer.Balance(cluster, poolId: 1);
+        foreach (PlacementGroupId group in cluster.UpmapItems.Keys.Where(id => id.Pool == 1).ToList())
+            cluster.UpmapItems.Remove(group); // The plan replaces all exchanges of the pool.
         foreach ((PlacementGroupId group, IReadOnlyList<(int From, int To)> exchanges) in plan.UpmapItems)
             cluster.UpmapItems[group] = exchanges;
 

@@ -85,6 +85,21 @@ public sealed class UpmapBalancerTests
     }
 
     [Fact]
+    public void A_second_plan_replaces_the_exchanges_of_the_first()
+    {
+        OsdMap cluster = Cluster(hosts: 4, perHost: 2, groups: 256, new System.Random(2));
+        cluster[0] = DeviceState.Healthy with { Reweight = Reweight.In / 4 };
+        foreach (var (group, exchanges) in UpmapBalancer.Balance(cluster, 1).UpmapItems)
+            cluster.UpmapItems[group] = exchanges;
+        cluster[0] = DeviceState.Healthy;
+
+        BalancePlan second = UpmapBalancer.Balance(cluster, 1);
+
+        Assert.NotEmpty(cluster.UpmapItems.Keys.Except(second.UpmapItems.Keys));
+        CheckCarriedOut(cluster, second);
+    }
+
+    [Fact]
     public void A_heavy_domain_is_asked_for_no_more_than_it_can_hold()
     {
         CrushMap map = new CrushMapBuilder("host", "root")
@@ -105,6 +120,8 @@ public sealed class UpmapBalancerTests
     /// </summary>
     private static void CheckCarriedOut(OsdMap cluster, BalancePlan plan)
     {
+        foreach (PlacementGroupId group in cluster.UpmapItems.Keys.Where(id => id.Pool == 1).ToList())
+            cluster.UpmapItems.Remove(group); // The plan replaces all exchanges of the pool.
         foreach (var (group, exchanges) in plan.UpmapItems)
             cluster.UpmapItems[group] = exchanges;
         RuleTargets targets = RuleTargets.Of(cluster.Crush, 0)!;        // Cluster makes a simple rule

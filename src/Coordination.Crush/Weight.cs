@@ -19,7 +19,7 @@ public readonly record struct Weight(uint Fixed) : IComparable<Weight>
     /// <summary>The weight 1.0.</summary>
     public static readonly Weight One = new(0x10000);
 
-    /// <summary>The largest weight of a device in a text map or an edit: 100.</summary>
+    /// <summary>The largest weight of a device in a text map: 100. The builder and the editor accept more.</summary>
     public static readonly Weight MaxDevice = new(100 << 16);
 
     /// <summary>The largest weight of a bucket in a text map: 65535.</summary>

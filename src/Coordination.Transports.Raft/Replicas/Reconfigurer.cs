@@ -14,11 +14,19 @@ internal sealed class Reconfigurer(MemberCalls calls, Roster roster, Coordinatio
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>Starts to accept the requests of clients.</summary>
-    public void Serve(Standing standing)
+    /// <summary>Starts to accept the requests of clients, if they are allowed.</summary>
+    public void Serve(Standing standing, bool isAllowed)
     {
-        standing.Upkeep = Publish;
-        ensemble.ReconfigureBy(ChangeAsync);
+        standing.Upkeep = isAllowed ? Publish : KeepPublished;
+        if (isAllowed)
+            ensemble.ReconfigureBy(ChangeAsync);
+    }
+
+    // Changes by clients may have been allowed earlier. The members change in other ways too.
+    private void KeepPublished()
+    {
+        if (!ensemble.Config.IsEmpty)
+            Publish();
     }
 
     /// <summary>

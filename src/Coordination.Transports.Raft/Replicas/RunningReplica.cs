@@ -284,8 +284,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         ILogger apart = SteadyLogger.AlwaysApart(_logger, _scheduler);
         var changes = new MemberChanges(_roster, address, TicksOfSilence, _scheduler, OnRemoved, apart);
         _calls.Begin(changes);
-        if (_options.AllowReconfiguration && !IsAlone)
-            new Reconfigurer(_calls, _roster, Ensemble, time).Serve(_standing);
+        if (!IsAlone)
+            new Reconfigurer(_calls, _roster, Ensemble, time).Serve(_standing, _options.AllowReconfiguration);
         parts.Core = new CoreActor(
             core, parts, _exchanges, _roster, changes, levels, new DeferredWrites(_options.Window),
             _random.NextInt64(), time, _scheduler, Fail);

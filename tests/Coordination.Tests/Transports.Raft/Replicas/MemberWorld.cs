@@ -27,7 +27,7 @@ internal sealed class MemberWorld(Simulation simulation)
     public SortedDictionary<byte, RunningReplica> Replicas { get; } = [];
 
     /// <inheritdoc cref="ReplicaUnderTest.AllowsReconfiguration" />
-    public bool AllowsReconfiguration { get; init; }
+    public bool AllowsReconfiguration { get; set; }
 
     /// <summary>See <see cref="RaftReplicaOptions.Tick"/>. It counts from a replica's next start on.</summary>
     public TimeSpan Tick { get; set; } = new RaftReplicaOptions().Tick;
@@ -97,7 +97,6 @@ internal sealed class MemberWorld(Simulation simulation)
         {
             machine = new ReplicaUnderTest(simulation, id, ClockOf?.Invoke(id), ++_lives)
             {
-                AllowsReconfiguration = AllowsReconfiguration,
                 EntriesPerDigest = EntriesPerDigest,
                 SegmentBytes = SegmentBytes,
             };
@@ -105,6 +104,7 @@ internal sealed class MemberWorld(Simulation simulation)
         }
 
         machine.FeatureLevel = FeatureLevel;
+        machine.AllowsReconfiguration = AllowsReconfiguration;
         machine.AppliesOn = AppliesOn;
         machine.WritesOn = WritesOn;
         machine.Configure = options =>

@@ -192,6 +192,24 @@ public sealed class ReconfigurationTests
         await world.StopAllAsync();
     });
 
+    [Fact]
+    public Task Published_members_stay_right_after_the_option_is_turned_off() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await FoundAsync(simulation);
+        await world.StopAllAsync();
+        world.AllowsReconfiguration = false;
+        await world.StartThreeAsync();
+
+        await world.RemoveAsync(3);
+        await world.PassAsync(2_000);
+
+        await using CoordinationClient client = await ConnectSuperAsync(world);
+        Assert.DoesNotContain("server.3=", Encoding.UTF8.GetString((await client.GetConfigAsync()).Data.Span));
+        await CheckRefusedAsync(ErrorCode.ReconfigDisabled, ReconfigAsync(client, leaving: "2"));
+        await world.StopAllAsync();
+    });
+
     private static async Task<MemberWorld> FoundAsync(Simulation simulation, byte count = 3)
     {
         var world = new MemberWorld(simulation) { AllowsReconfiguration = true };

@@ -38,7 +38,7 @@ internal sealed class ReplicaUnderTest(Simulation simulation, byte id = 1, TimeP
     public int SegmentBytes { get; init; } = StorageWorld.SegmentBytes;
 
     /// <summary>Whether clients may change members, if they are <see cref="Credential.Super"/>.</summary>
-    public bool AllowsReconfiguration { get; init; }
+    public bool AllowsReconfiguration { get; set; }
 
     /// <summary>What its version has.</summary>
     public byte FeatureLevel { get; set; } = FeatureLevels.Newest;

@@ -51,10 +51,13 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
 
     public long ConfirmedBytes { get; private set; }
 
+    /// <summary>Whether the receiver has last said that it has nothing of this snapshot.</summary>
+    public bool IsDropped { get; set; }
+
     /// <summary>
     /// Whether the next answer follows the check of a large snapshot. That takes seconds for a million znodes.
     /// </summary>
-    public bool AwaitsCheck => Bytes > PartSizes.MostBytes && Bytes - ConfirmedBytes <= PartBytes;
+    public bool AwaitsCheck => !IsDropped && Bytes > PartSizes.MostBytes && Bytes - ConfirmedBytes <= PartBytes;
 
     /// <summary>As many parts as pass in <see cref="LongestQueue"/> at the speed so far, and at least one.</summary>
     private int Window => (int)Math.Clamp(

@@ -88,9 +88,11 @@ internal sealed partial class SnapshotReceiver(
         }
         catch (StorageException error) when (error.LacksHandles || error.Fault == StorageFault.Full)
         {
-            // The leader gets no answer, and begins again when its patience ends.
             CountFailure(error.LacksHandles ? "this replica has no free file handle" : "this replica's disk is full");
             End();
+
+            // The leader then awaits no check. It begins again when its usual patience ends.
+            parts.Peers.Send(peer, new PeerMessage.SnapshotWanted(part.Position, Offset: 0));
         }
         catch (StorageException)
         {

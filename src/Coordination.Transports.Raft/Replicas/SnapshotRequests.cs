@@ -1,5 +1,3 @@
-using Coordination.Raft;
-
 namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
@@ -10,7 +8,7 @@ internal sealed class SnapshotRequests(ReplicaParts parts, TimeProvider time)
 {
     private const int MostDoublings = 5;
 
-    // A shortage may pass. After this many requests, which take 12 s, another leader gets its chance.
+    // A shortage may pass. After this many vain requests, another voter gets its chance.
     private const int RequestsBeforeHandOver = 2;
 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
@@ -20,35 +18,36 @@ internal sealed class SnapshotRequests(ReplicaParts parts, TimeProvider time)
     private int _count;
     private long _requestedAt;
     private long _logStart;
-    private long _term;
-    private int _countInTerm;
-    private long? _zxidBefore; // Of the newest snapshot at the last request of this term; null after a transfer.
+    private long? _zxidBefore; // Of the newest snapshot at the last request; null after a transfer.
+
+    /// <summary>Whether the snapshot of the last request has been written, and was not sent.</summary>
+    public bool IsLastOutdated => IsAwaited && _zxidBefore < parts.Taker.LastZxid;
+
+    /// <summary>Whether the last snapshots could not be written.</summary>
+    public bool AreInVain =>
+        IsAwaited && _count >= RequestsBeforeHandOver && parts.Taker is { HasMissed: true, IsTaking: false };
+
+    private TimeSpan PresentPause => Pause * (1 << _count);
+
+    // A waiting member causes the next request as soon as it is due. After a longer time, the last one tells nothing.
+    private bool IsAwaited => _zxidBefore is not null && time.GetElapsedTime(_requestedAt) < 2 * PresentPause;
 
     /// <summary>Notes that there was a snapshot to send.</summary>
-    public void OnTransfer() => (_count, _countInTerm, _zxidBefore) = (0, 0, null);
+    public void OnTransfer() => (_count, _zxidBefore) = (0, null);
 
-    /// <summary>Notes that there is none to send. Returns true if writes have outdated the requested one.</summary>
-    public bool OnNone(long term, long logStart)
+    /// <summary>Notes where the log in memory begins. Returns whether the next request is due.</summary>
+    public bool IsDue(long logStart)
     {
-        if (term != _term)
-            (_term, _countInTerm, _zxidBefore) = (term, 0, null);
         if (logStart != _logStart && !parts.Taker.HasMissed)
             (_logStart, _count) = (logStart, 0);
-        if (time.GetElapsedTime(_requestedAt) < Pause * (1 << _count))
-            return false;
-
-        if (parts.Taker is { HasMissed: true, IsTaking: false } && _countInTerm >= RequestsBeforeHandOver)
-            parts.Core.Post(new CoreMessage(new RaftInput.TransferLeadership(0)));
-        bool isOutdated = _zxidBefore < parts.Taker.LastZxid;
-        Request();
-        return isOutdated;
+        return time.GetElapsedTime(_requestedAt) >= PresentPause;
     }
 
     /// <summary>Asks at once.</summary>
     public void Request()
     {
         (_requestedAt, _zxidBefore) = (time.GetTimestamp(), parts.Taker.LastZxid);
-        (_count, _countInTerm) = (Math.Min(_count + 1, MostDoublings), _countInTerm + 1);
+        _count = Math.Min(_count + 1, MostDoublings);
         parts.Applier.Post(ApplierMessage.TakeSnapshot.Instance);
     }
 }

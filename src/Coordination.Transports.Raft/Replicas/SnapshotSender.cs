@@ -146,10 +146,8 @@ internal sealed partial class SnapshotSender(
             OutgoingSnapshot? newest = files.List()
                 .Where(position => position.Index >= logStart && position.Index <= commit)
                 .Select(position => TryOpen(peer, term, position)).FirstOrDefault(found => found is not null);
-
-            // If there is none, one was missed, or the log begins after it. Without writes none becomes due.
-            if (newest is null && _requests.OnNone(term, logStart))
-                CountFailure(peer, null, "writes have outdated the new snapshot before it could be sent");
+            if (newest is null && _requests.IsDue(logStart))
+                RequestFor(peer); // One was missed, or the log begins after it. Without writes none becomes due.
             return newest;
         }
         catch (StorageException error) when (error.LacksHandles)
@@ -178,6 +176,7 @@ internal sealed partial class SnapshotSender(
     {
         if (!_sendings.TryGetValue(peer, out OutgoingSnapshot? sending) || sending.Position != wanted.Position)
             return;
+        sending.IsDropped = wanted.Offset == 0;
         if (wanted.Offset > 0)
             Continue(peer, sending, wanted.Offset);
         else if (sending.FirstOffset > 0)
@@ -265,6 +264,15 @@ internal sealed partial class SnapshotSender(
 
         if (isExcluded)
             _requests.Request();
+    }
+
+    private void RequestFor(byte peer)
+    {
+        if (_requests.AreInVain)
+            parts.Core.Post(new CoreMessage(new RaftInput.TransferLeadership(0)));
+        else if (_requests.IsLastOutdated)
+            CountFailure(peer, null, "writes have outdated the new snapshot before it could be sent");
+        _requests.Request();
     }
 
     private void Send(byte peer, OutgoingSnapshot sending, long offset)

@@ -21,8 +21,8 @@ internal sealed partial class SnapshotTaker(
     Action<Exception> fail)
     : Actor<(SnapshotHeader Header, TreeImage Image, double Growth)>(scheduler, fail)
 {
-    // The replica fails after this number of missed snapshots in a row. Without a snapshot, the log grows in memory and
-    // on the disk. So an early snapshot counts only by the growth of the log before it.
+    // Without a snapshot, the log grows in memory and on the disk. The replica fails if that growth reaches this number
+    // of due snapshots. Attempts for another member do not make the log longer.
     private const int MostMissed = 8;
 
     private readonly SnapshotPace _pace = new(time);

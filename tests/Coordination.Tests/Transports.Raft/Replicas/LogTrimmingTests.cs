@@ -1,5 +1,6 @@
 using Coordination.Testing;
 using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Work;
 
@@ -129,6 +130,31 @@ public sealed class LogTrimmingTests
         world.DiskOf(absent).Spare();
         await world.PassAsync(70_000);
         Assert.Equal(world.Replicas[leader].Ensemble.Digest, late.Ensemble.Digest);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task The_leader_awaits_no_check_if_the_last_part_has_found_no_room() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartAsync(simulation);
+        byte absent = (byte)(world.Leader % 3 + 1);
+        await world.StopAsync(absent);
+        await CreateAsync(world, PartSizes.MostBytes / DataBytes);
+        world.Network.Sent = (_, _, message) =>
+        {
+            if (message is PeerMessage.SnapshotPart { Offset: > 0 })
+                Fill(world.DiskOf(absent));
+        };
+        world.Start(absent, 1, 2, 3);
+        await world.PassAsync(5_000);
+        Assert.Contains(world.LogOf(absent).Lines, line => line.Id == EventIds.ReceivingStopped);
+
+        world.Network.Sent = null;
+        world.DiskOf(absent).Spare();
+        await world.PassAsync(10_000);
+
+        Assert.True(world.HasGotSnapshot(absent));
         await world.StopAllAsync();
     });
 

@@ -121,7 +121,7 @@ public sealed class DistributedQueue
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     /// <exception cref="RequestRejectedException">The client has no right to use the queue
     /// (<see cref="ErrorCode.NoAuth"/>).</exception>
-    /// <exception cref="OutcomeUnknownException">Ten connections broke at the next item, which stays in the queue. The
+    /// <exception cref="OutcomeUnknownException">About ten connections broke at the next item. It is not lost. The
     /// <c>jute.maxbuffer</c> of a server may be less than it.</exception>
     /// <exception cref="ObjectDisposedException">The client was disposed.</exception>
     public async ValueTask<QueueItem> TakeAsync(CancellationToken cancellationToken = default)

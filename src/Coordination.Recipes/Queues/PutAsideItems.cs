@@ -38,7 +38,8 @@ internal static class PutAsideItems
     /// <summary>Puts an item aside if no client has it in hand.</summary>
     /// <returns>False if another client was quicker, or if nothing tells whether it was put aside.</returns>
     public static async ValueTask<bool> TryAddAsync(
-        ICoordinationClient client, ZPath queue, ItemName name, ZNode item, CancellationToken cancellationToken)
+        ICoordinationClient client, ZPath queue, ItemName name, ZNode item, BrokenConnections broken,
+        CancellationToken cancellationToken)
     {
         ZPath held = queue / name.Held;
         ZPath dead = queue / name.Dead;
@@ -63,6 +64,7 @@ internal static class PutAsideItems
         }
         catch (OutcomeUnknownException unknown)
         {
+            broken.ThrowIfTooMany(unknown, item.Path, item.Data.Length);
             await PassingRefusal.PassFailureAsync(client, unknown, cancellationToken).ConfigureAwait(false);
             return false;
         }

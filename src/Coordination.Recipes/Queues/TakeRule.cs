@@ -123,7 +123,7 @@ internal sealed partial class TakeRule(
         var claim = new ItemClaim(line.Client, line.Parent, name, mine, found);
         if (claim.Version > options.MostAttempts)
         {
-            if (await PutAsideItems.TryAddAsync(line.Client, line.Parent, name, found, cancellationToken)
+            if (await PutAsideItems.TryAddAsync(line.Client, line.Parent, name, found, _broken, cancellationToken)
                 .ConfigureAwait(false))
                 Log.PutAside(logger, claim.Path, found.Stat.Version);
             return null;

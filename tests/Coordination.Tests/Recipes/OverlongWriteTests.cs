@@ -49,6 +49,17 @@ public sealed class OverlongWriteTests
     }
 
     [Fact]
+    public void So_does_a_take_that_puts_the_item_aside()
+    {
+        DistributedQueue queue = _client.Queue(Path, new QueueOptions { MostAttempts = 1 });
+        _world.Finish(queue.PutAsync(new byte[2_000]));
+        _world.Finish(_world.Finish(queue.TakeAsync()).DisposeAsync());
+        _obstructed.Holds = static request => request is MultiRequest;
+
+        CheckGivenUp(queue.TakeAsync().AsTask());
+    }
+
+    [Fact]
     public void The_last_party_of_a_large_barrier_reports_it()
     {
         const int Parties = 30;

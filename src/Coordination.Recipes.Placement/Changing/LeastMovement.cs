@@ -51,7 +51,7 @@ internal sealed class LeastMovement
 
         RuleTargets targets = RuleTargets.Of(after.Crush, after.Pool.RuleId, after.Reweights)
             ?? throw new ArgumentException($"Rule {after.Pool.RuleId} has no single failure domain.", nameof(after));
-        PlacementMap bare = after.WithExchanges(new Dictionary<uint, IReadOnlyList<(int, int)>>());
+        PlacementMap bare = after.WithoutExchanges();
         var old = new GroupTable(before, after.Pool.Size);
         var movement = new LeastMovement(before, after, targets, old);
         List<int>[] wanted = movement.Place(old, after.Pool.Size);

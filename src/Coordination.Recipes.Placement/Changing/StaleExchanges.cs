@@ -36,6 +36,12 @@ internal static class StaleExchanges
         return mended is null ? after : after.WithExchanges(mended);
     }
 
+    /// <summary>Makes a change of many steps, and looks at the exchanges only after the last.</summary>
+    public static PlacementMap MendAfter(PlacementMap before, Func<PlacementMap, PlacementMap> change) =>
+        before.Exchanges.Count == 0
+            ? change(before)
+            : Mend(before, change(before.WithoutExchanges()).WithExchanges(before.Exchanges));
+
     private static bool KeepsRule(ReadOnlySpan<int> devices, RuleTargets targets) =>
         LeastMovement.Staying(devices, targets).Count == devices.Length - devices.Count(CrushItem.None);
 }

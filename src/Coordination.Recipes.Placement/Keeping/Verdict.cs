@@ -43,9 +43,13 @@ internal readonly record struct Verdict(int Device, VerdictKind Kind, int Record
 
     /// <summary>Returns the map after some verdicts. Those that CRUSH refuses are left out and reported.</summary>
     public static PlacementMap CarryOut(
-        PlacementSnapshot snapshot, IReadOnlyList<Verdict> verdicts, Action<Verdict, CrushEditException> refused)
+        PlacementSnapshot snapshot, IReadOnlyList<Verdict> verdicts, Action<Verdict, CrushEditException> refused) =>
+        StaleExchanges.MendAfter(snapshot.Map, map => CarryOut(map, snapshot, verdicts, refused));
+
+    private static PlacementMap CarryOut(
+        PlacementMap map, PlacementSnapshot snapshot, IReadOnlyList<Verdict> verdicts,
+        Action<Verdict, CrushEditException> refused)
     {
-        PlacementMap map = snapshot.Map;
         foreach (IGrouping<VerdictKind, Verdict> alike in verdicts.GroupBy(verdict => verdict.Kind))
         {
             if (alike.Key != VerdictKind.Admit)

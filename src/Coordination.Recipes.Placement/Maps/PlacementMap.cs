@@ -230,6 +230,8 @@ public sealed class PlacementMap
         return map;
     }
 
+    internal PlacementMap WithoutExchanges() => Copy(exchanges: NoExchanges);
+
     internal bool Contains(int device) => ((List<int>)Devices).BinarySearch(device) >= 0;
 
     internal uint EffectiveReweight(int device) => (uint)device < (uint)_reweights.Length ? _reweights[device] : 0;

@@ -13,6 +13,8 @@ public sealed class StaleExchangeTests
     private static Dictionary<string, Func<PlacementMap, int, PlacementMap>> Changes { get; } = new()
     {
         ["out"] = (map, device) => map.With(DeviceStanding.Absent, device),
+        ["out by a member"] = (map, device) => Verdict.CarryOut(
+            Snapshots.Of(map), [new Verdict(device, VerdictKind.Out, 1)], (_, problem) => throw problem),
         ["out and in"] = (map, device) => map.With(DeviceStanding.Absent, device).With(DeviceStanding.In, device),
         ["no weight"] = (map, device) => map.Edit(edit => edit.Reweight($"osd.{device}", Weight.Zero)),
         ["removed"] = (map, device) => map.Edit(edit => edit.Remove($"osd.{device}")),
@@ -67,6 +69,7 @@ public sealed class StaleExchangeTests
 
     private static void CheckRule(PlacementMap map)
     {
+        Assert.NotEmpty(map.Exchanges);
         RuleTargets targets = Assert.IsType<RuleTargets>(RuleTargets.Of(map.Crush, map.Pool.RuleId, map.Reweights));
         foreach (uint group in map.Exchanges.Keys)
         {

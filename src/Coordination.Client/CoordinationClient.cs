@@ -383,7 +383,7 @@ public sealed class CoordinationClient : ICoordinationClient
     {
         if (!mode.IsSequential())
             return Full(path);
-        return _chroot is null ? path : _chroot.Add(path);
+        return _chroot is null ? path : _chroot.AddToPrefix(path);
     }
 
     private OneShotArming? Claim(ReadOptions? options, ZPath full, OneShotKind kind, OneShotOnMissing onMissing)

@@ -21,6 +21,9 @@ internal sealed class Chroot
         return ZPath.Trusted(path.IsRoot ? _root : _root + path.Value);
     }
 
+    /// <summary>Like <see cref="Add"/>, for a path that gets a number at its end. The root keeps its slash.</summary>
+    public ZPath AddToPrefix(ZPath path) => path.IsRoot ? ZPath.SequentialPrefix(_root + "/") : Add(path);
+
     /// <summary>Removes the chroot from a path of the ensemble. A path outside the chroot stays as it is.</summary>
     public ZPath Strip(ZPath path)
     {

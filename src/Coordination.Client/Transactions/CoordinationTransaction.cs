@@ -126,10 +126,10 @@ internal sealed class CoordinationTransaction(
         if (path.IsPrefixOnly)
             throw new ArgumentException(
                 $"The path '{path}' ends with '/': only a sequential znode completes it.", nameof(path));
-        return Sequential(path);
+        return chroot is null ? path : chroot.Add(path);
     }
 
-    private ZPath Sequential(ZPath path) => chroot is null ? path : chroot.Add(path);
+    private ZPath Sequential(ZPath path) => chroot is null ? path : chroot.AddToPrefix(path);
 
     private readonly record struct LateCheck(
         int Index, SessionId Session, Func<CancellationToken, ValueTask<LateVersion>> Find);

@@ -82,6 +82,19 @@ public sealed class InMemoryClientTests
     }
 
     [Fact]
+    public void A_sequential_znode_without_a_name_stays_inside_the_chroot()
+    {
+        _world.Finish(_world.Connect().CreateAsync("/app"));
+        CoordinationClient client = _world.Connect(options => options.Chroot = "/app");
+        ZPath prefix = ZPath.SequentialPrefix("/");
+
+        _world.Finish(client.CreateAsync(prefix, default, CreateMode.PersistentSequential));
+        _world.Finish(client.Transaction().Create(prefix, default, CreateMode.PersistentSequential).CommitAsync());
+
+        Assert.Equal(["0000000000", "0000000001"], _world.Finish(client.GetChildrenAsync("/")).Names.Order());
+    }
+
+    [Fact]
     public void The_results_of_a_transaction_say_path_and_stat_where_there_are_any()
     {
         CoordinationClient client = _world.Connect();

@@ -20,10 +20,10 @@ internal sealed class PartedReads(ICoordinationClient client, ReadOptions? optio
 
     /// <summary>
     /// Whether a smaller request may succeed after this error. A read ends with a lost connection if several
-    /// connections did not bring its answer in time.
+    /// connections did not bring its answer in time. An ensemble may also limit the number and the size of the reads.
     /// </summary>
-    public static bool MayBeTooLong(Exception error) =>
-        error is RequestRejectedException { Code: ErrorCode.MarshallingError or ErrorCode.ConnectionLoss };
+    public static bool MayBeTooLong(Exception error) => error is RequestRejectedException refused
+        && refused.Code is ErrorCode.MarshallingError or ErrorCode.ConnectionLoss or ErrorCode.BadArguments;
 
     /// <summary>Goes on with a single read. The parts double up to about 1 MiB, or less if one has failed.</summary>
     public void Part() => _part = 1;

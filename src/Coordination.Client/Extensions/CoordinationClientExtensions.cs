@@ -114,6 +114,12 @@ public static class CoordinationClientExtensions
             {
                 // Another client has created it in the meantime.
             }
+            catch (RequestRejectedException gone) when (gone.Code == ErrorCode.NoNode && !next.Parent.IsRoot)
+            {
+                // The parent was deleted in the meantime, as an empty container is.
+                missing.Push(next);
+                missing.Push(next.Parent);
+            }
         }
     }
 

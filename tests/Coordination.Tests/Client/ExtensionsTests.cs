@@ -2,6 +2,7 @@ using System.Text;
 using Coordination.Calls;
 using Coordination.Requests;
 using Coordination.Tests.Client.Scripted;
+using Coordination.Transports.InMemory;
 
 namespace Coordination.Tests.Client;
 
@@ -34,6 +35,34 @@ public sealed class ExtensionsTests
         _world.Finish(_client.EnsurePathAsync("/drop"));
 
         Assert.NotNull(_world.Finish(_client.ExistsAsync("/drop/a/b")));
+    }
+
+    // A server deletes a container at any time after its last child.
+    [Fact]
+    public void A_path_is_ensured_although_an_ancestor_goes_meanwhile()
+    {
+        _world.Finish(_client.CreateAsync("/jobs"));
+        var transport = new ObstructedTransport(_world.Ensemble.Transport) { Holds = one => one is CreateRequest };
+        ValueTask ensuring = _world.ConnectOver(transport).EnsurePathAsync("/jobs/a");
+        _world.Clock.RunPosted();
+
+        _world.Finish(_client.DeleteAsync("/jobs"));
+        transport.Holds = null;
+        transport.Release();
+
+        _world.Finish(ensuring);
+        Assert.NotNull(_world.Finish(_client.ExistsAsync("/jobs/a")));
+    }
+
+    [Fact]
+    public async Task Children_are_read_from_an_ensemble_that_allows_few_operations_in_a_request()
+    {
+        await using var ensemble = InMemoryEnsemble.Start(new() { Limits = { MultiOperations = 10 } });
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(ensemble.Transport);
+        for (int i = 0; i < 100; i++)
+            await client.EnsurePathAsync($"/parent/{i}");
+
+        Assert.Equal(100, (await client.GetChildrenWithDataAsync("/parent")).Count);
     }
 
     [Fact]

@@ -22,8 +22,9 @@ public sealed class InMemoryEnsemble : IAsyncDisposable
             PathSeed = BinaryPrimitives.ReadUInt64LittleEndian(pathSeed),
         };
         Zxid begin = BeginAt(options.TimeProvider.GetUtcNow());
-        _ensemble = new CoordinationEnsemble(
-            new ZnodeTree(settings, begin), new VolatileLog(options.TimeProvider, begin), options);
+        var tree = new ZnodeTree(settings, begin);
+        tree.SkipSessionIds();
+        _ensemble = new CoordinationEnsemble(tree, new VolatileLog(options.TimeProvider, begin), options);
         Transport = new InMemoryTransport(_ensemble);
     }
 

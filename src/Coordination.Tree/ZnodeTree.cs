@@ -221,7 +221,19 @@ public sealed class ZnodeTree
         ArgumentOutOfRangeException.ThrowIfLessThan(begin, LastZxid);
         foreach (Session session in _state.Sessions.All)
             _state.Sessions.Renew(session, session.Record with { Replica = serve(session.Record.Replica) });
-        return new ZnodeTree(_state, begin, Math.Min(LastTimeMs, latestMs));
+        var tree = new ZnodeTree(_state, begin, Math.Min(LastTimeMs, latestMs));
+        tree.SkipSessionIds();
+        return tree;
+    }
+
+    /// <summary>
+    /// Lets session ids go on from the zxid, with which an ensemble begins above all earlier ones. Clients remember the
+    /// ids that those gave them, and would take the ephemeral znodes of other clients for their own.
+    /// </summary>
+    internal void SkipSessionIds()
+    {
+        const long Bound = 1L << 55; // Half of the numbers that an id has room for.
+        _state.Sessions.Opened = Math.Max(_state.Sessions.Opened, LastZxid.Value % Bound);
     }
 
     /// <summary>

@@ -1,4 +1,5 @@
 using Coordination.Requests;
+using Coordination.Tests.Client;
 using Coordination.Tests.Ensemble;
 using Coordination.Transports;
 using Coordination.Transports.InMemory;
@@ -40,6 +41,19 @@ public class InMemoryEnsembleTests
 
         Assert.Equal(isComplete, Assert.IsType<SetWatchesResponse>(answer).IsComplete);
         Assert.Equal(isComplete ? ["/a"] : [], client.Sink.Events.Select(change => change.Path.Value));
+    }
+
+    // A client would take the ephemeral znodes of another for those of its own earlier session, and replace them.
+    [Fact]
+    public void A_later_ensemble_gives_other_session_ids()
+    {
+        var world = new InMemoryClient();
+        SessionId first = world.ConnectOver(Start().Transport).Session.Id;
+        world.Clock.PassMs(1);
+
+        Assert.NotEqual(first, world.ConnectOver(Start().Transport).Session.Id);
+
+        InMemoryEnsemble Start() => InMemoryEnsemble.Start(new() { TimeProvider = world.Clock });
     }
 
     [Fact]

@@ -128,6 +128,25 @@ public sealed class BackupTests
     });
 
     [Fact]
+    public Task No_session_gets_the_id_of_one_that_came_after_it() => Simulation.RunAsync(8, async simulation =>
+    {
+        RunningReplica replica = new ReplicaUnderTest(simulation).Start();
+        await (await ConnectAsync(simulation, replica)).DisposeAsync();
+        byte[] backup = await SaveAsync(replica);
+        CoordinationClient late = await ConnectAsync(simulation, replica);
+        SessionId forgotten = late.Session.Id;
+        await late.DisposeAsync();
+        await replica.DisposeAsync();
+
+        var next = new ReplicaUnderTest(simulation);
+        await RestoreAsync(next.Disk, backup);
+        await using RunningReplica restored = next.Start();
+
+        await using CoordinationClient client = await ConnectAsync(simulation, restored);
+        Assert.NotEqual(forgotten, client.Session.Id);
+    });
+
+    [Fact]
     public Task Several_members_begin_with_it() =>
         Simulation.RunAsync(4, async simulation =>
     {

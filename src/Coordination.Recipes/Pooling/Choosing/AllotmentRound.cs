@@ -164,11 +164,15 @@ internal sealed class AllotmentRound(PoolBook book, Zxid settled)
     private bool Suits(HostAccount host, Wish wish)
     {
         _isBlurred |= host.IsChanging;
-        if (!Matches(host, wish) || (Reserved is { } reserved && reserved.Host == host && reserved.For != wish.Path))
+        if (!Matches(host, wish) || (Reserved?.Host == host && Reserved?.For != wish.Path && IsBehindReserved(wish)))
             return false;
         _isBlurred |= !IsSettled(host);
         return IsSettled(host);
     }
+
+    // Among equal priorities the tenants' shares do not count here: a tenant of small claims may always have the least.
+    private bool IsBehindReserved(Wish wish) =>
+        Reserved is { } reserved && book.FindSlice(reserved.For)?.Priority >= wish.Slice.Priority;
 
     private static bool Matches(HostAccount host, Wish wish)
     {
@@ -219,10 +223,13 @@ internal sealed class AllotmentRound(PoolBook book, Zxid settled)
         else
         {
             wish.Slice.IsTried = isFinal;
-            if (refusal == ClaimRefusal.Capacity && MayReserve && Reserved is null && wish.Slice.Record.Host is null
-                && _triedToReserve++ < MostTriedToReserve
+            if (refusal == ClaimRefusal.Capacity && MayReserve && !IsBehindReserved(wish)
+                && wish.Slice.Record.Host is null && _triedToReserve++ < MostTriedToReserve
                 && HostChoice.Nearest(book, wish, host => Matches(host, wish)) is { } nearest)
+            {
+                book.HasFreed |= Reserved is not null; // The host that was kept so far may be open to all now.
                 Reserved = (nearest, wish.Path);
+            }
         }
     }
 

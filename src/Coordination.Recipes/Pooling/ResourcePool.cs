@@ -166,7 +166,7 @@ public sealed class ResourcePool : IAsyncDisposable
     /// Takes over a slice that another process has claimed with <see cref="SliceRequest.KeepFor"/>. If that process
     /// still runs, it loses the slice.
     /// </summary>
-    /// <returns>The slice; null if there is none, or it is not kept.</returns>
+    /// <returns>The slice; null if there is none, it is not kept, or its host has left the pool.</returns>
     /// <exception cref="ArgumentException">The text is no id of a slice.</exception>
     /// <exception cref="OutcomeUnknownException">A step was refused, but the change may have happened.</exception>
     public async ValueTask<Slice?> TakeOverAsync(string sliceId, CancellationToken cancellationToken = default)

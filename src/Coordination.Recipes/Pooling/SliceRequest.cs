@@ -53,7 +53,7 @@ public sealed class SliceRequest
     /// </summary>
     /// <remarks>
     /// Only processes that claim slices notice the end of this time. If none of them runs, the slice stays for longer.
-    /// They count only the time in which they are connected.
+    /// They count only the time in which they are connected. The slice ends earlier if its host leaves the pool.
     /// </remarks>
     public TimeSpan? KeepFor { get; init; }
 

@@ -6,7 +6,7 @@ namespace Coordination.Recipes.Pooling.Claiming;
 /// <summary>
 /// Ends the slices that were kept beyond a session and whose time is over. That is so when nobody has written the znode
 /// for that time while this process was looking. So it does not matter what time any clock shows. An outage does not
-/// count, since nobody can take a slice over during it.
+/// count, since nobody can take a slice over during it. A slice ends earlier if its host has left the pool.
 /// </summary>
 internal sealed class KeptReaper(ICoordinationClient client)
 {
@@ -27,6 +27,9 @@ internal sealed class KeptReaper(ICoordinationClient client)
     private const int MostAtOnce = 500;
 
     private readonly ConnectedClock _clock = new(client);
+
+    // These wait for their time although the book lacks their host: this process cannot see it, or cannot delete them.
+    private readonly HashSet<ZPath> _spared = [];
     private Dictionary<ZPath, (Zxid ChangedAt, TimeSpan Since)> _seen = [];
     private TimeSpan? _lookedAt;
     private Task? _counting;
@@ -49,8 +52,11 @@ internal sealed class KeptReaper(ICoordinationClient client)
             static slice => slice.Path,
             slice => _seen.TryGetValue(slice.Path, out (Zxid ChangedAt, TimeSpan Since) seen)
                 && seen.ChangedAt == slice.ChangedAt ? seen : (slice.ChangedAt, now));
-        SliceEntry[] over =
-            [.. book.Kept.Where(slice => now - _seen[slice.Path].Since > TimeOf(slice)).Take(MostAtOnce)];
+        _spared.RemoveWhere(path => !_seen.ContainsKey(path));
+        List<SliceEntry> hostless =
+            await FindHostlessAsync(book, follower.Settled, cancellationToken).ConfigureAwait(false);
+        IEnumerable<SliceEntry> expired = book.Kept.Where(slice => now - _seen[slice.Path].Since > TimeOf(slice));
+        SliceEntry[] over = [.. expired.Union(hostless).Take(MostAtOnce)];
         CoordinationException?[] failures = await Task.WhenAll(
             over.Select(slice => TryDeleteAsync(slice, cancellationToken))).ConfigureAwait(false);
         foreach ((SliceEntry slice, CoordinationException? failure) in over.Zip(failures))
@@ -61,7 +67,41 @@ internal sealed class KeptReaper(ICoordinationClient client)
                 follower.Distrust(slice.Path); // Its keeper has written it, or the answer was lost.
             // Those that this process may not delete must not take the turn of the others.
             if (failure is RequestRejectedException { Code: ErrorCode.NoAuth })
+            {
                 _seen[slice.Path] = (slice.ChangedAt, now);
+                _spared.Add(slice.Path);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Finds slices of hosts that have left. Such a host never returns: the next one of its name has another zxid. The
+    /// book also lacks a host that is too new, or that this process has no right to read, so the server is asked too.
+    /// </summary>
+    private async ValueTask<List<SliceEntry>> FindHostlessAsync(
+        PoolBook book, Zxid settled, CancellationToken cancellationToken)
+    {
+        SliceEntry[] suspects =
+        [
+            .. book.Kept.Where(slice => slice.Record.Host is { } host && slice.Record.HostSince <= settled.Value
+                && book.FindHost(host)?.Counts(slice) != true && !_spared.Contains(slice.Path)).Take(MostAtOnce),
+        ];
+        bool?[] areGone = await Task.WhenAll(suspects.Select(slice => IsHostGoneAsync(book, slice, cancellationToken)))
+            .ConfigureAwait(false);
+        _spared.UnionWith(suspects.Where((_, i) => areGone[i] == false).Select(static slice => slice.Path));
+        return [.. suspects.Where((_, i) => areGone[i] == true)];
+    }
+
+    // Null if the server is busy or has failed. The next look asks again.
+    private async Task<bool?> IsHostGoneAsync(PoolBook book, SliceEntry slice, CancellationToken stop)
+    {
+        try
+        {
+            return await HostEnd.IsGoneAsync(client, book.Paths, slice.Record, stop).ConfigureAwait(false);
+        }
+        catch (CoordinationException)
+        {
+            return null;
         }
     }
 

@@ -80,6 +80,8 @@ internal sealed class PoolClaims(
                 SliceEntry taken = entry.With(record);
                 taken.Wrote(stat.Mzxid, stat.Version);
                 OwnSlice slice = own.Adopt(path, keeper);
+                if (!await HasHostAsync(slice, record, cancellationToken).ConfigureAwait(false))
+                    return null;
                 if (await TryHoldAsync(slice, taken, client.Session, sentAt, cancellationToken).ConfigureAwait(false))
                 {
                     own.Follow(path);
@@ -92,6 +94,22 @@ internal sealed class PoolClaims(
             {
                 // The next look shows whose it is.
             }
+        }
+    }
+
+    // Asked after the write that makes the fencing token, so that all slices of a later host have greater tokens.
+    private async ValueTask<bool> HasHostAsync(OwnSlice slice, SliceRecord record, CancellationToken cancellationToken)
+    {
+        bool hasHost = false;
+        try
+        {
+            hasHost = !await HostEnd.IsGoneAsync(client, paths, record, cancellationToken).ConfigureAwait(false);
+            return hasHost;
+        }
+        finally
+        {
+            if (!hasHost)
+                own.Forget(slice.Path, slice.Keeper);
         }
     }
 

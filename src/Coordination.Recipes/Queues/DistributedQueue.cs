@@ -80,6 +80,7 @@ public sealed class DistributedQueue
     /// <remarks>
     /// A waiting call reserves room for one item. So smaller puts pass it for as long as they keep the queue too full.
     /// If it reserved all its room, it could deadlock with a worker that puts an item while it holds another.
+    /// A put that waits behind two such calls looks for room every 10 s. Each further call before it adds 10 s.
     /// </remarks>
     /// <param name="items">The data of the items: from 1 to <see cref="QueueOptions.Capacity"/> items. Together they
     /// must fit into one request, 1 MiB by default.</param>

@@ -92,6 +92,14 @@ internal sealed class HeadOfLine(ContenderLine line, string label)
         return await watches.ArmAllAsync(line.Parent, before, cancellationToken).ConfigureAwait(false);
     }
 
+    /// <summary>Returns the names of the first two in line to a contender that waits behind them.</summary>
+    public (string First, string Second) FirstTwo(Contender mine, IReadOnlyList<string> children)
+    {
+        List<ContenderName> all = AllBefore(mine, children);
+        all.Sort(ContenderName.ByEntry);
+        return (all[0].Text, all[1].Text);
+    }
+
     private bool HadItsTime(string first, int version)
     {
         TimeProvider clock = line.Client.TimeProvider;

@@ -4,7 +4,8 @@ namespace Coordination.Recipes.Queues;
 
 /// <summary>
 /// Says when a contender that waits for room puts its items. As with <see cref="TakeRule"/>, the first two in line
-/// watch the queue. The contender keeps its place until its items are put.
+/// watch the queue. The contender keeps its place until its items are put. The first two may need more room than
+/// ever comes. So if they stay the same for long, a contender behind them takes room that it finds at one of its looks.
 /// </summary>
 /// <param name="line">The line.</param>
 /// <param name="head">The first two in line.</param>
@@ -19,6 +20,12 @@ internal sealed class RoomRule(ContenderLine line, HeadOfLine head, PutBatch bat
 
     // The first two may have many items to put: only an empty queue surely has room for them.
     private const string AnyPut = "put";
+
+    // Less than the time between two looks of a contender that nothing wakes.
+    private static readonly TimeSpan PatienceWithLarge = TimeSpan.FromSeconds(5);
+
+    private (string First, string Second)? _firstTwo;
+    private long _firstTwoSince;
 
     /// <summary>Whether the items are in the queue.</summary>
     public bool IsPut { get; private set; }
@@ -37,6 +44,10 @@ internal sealed class RoomRule(ContenderLine line, HeadOfLine head, PutBatch bat
         if (turn.IsWaiting)
         {
             string? work = children.Any(static name => ItemName.TryParseItem(name, out _)) ? null : AnyPut;
+            if (HasStoodStill(mine, children) && work is null && batch.HasRoom(children))
+                IsPut = await put().ConfigureAwait(false);
+            if (IsPut)
+                return Turn.Granted;
             return await head.WaitBehindAsync(mine, children, work, watches, turn.Watch, cancellationToken)
                 .ConfigureAwait(false);
         }
@@ -57,5 +68,14 @@ internal sealed class RoomRule(ContenderLine line, HeadOfLine head, PutBatch bat
             return Turn.Granted;
         head.Miss(mine);
         return null;
+    }
+
+    private bool HasStoodStill(Contender mine, IReadOnlyList<string> children)
+    {
+        TimeProvider clock = line.Client.TimeProvider;
+        (string First, string Second) firstTwo = head.FirstTwo(mine, children);
+        if (_firstTwo != firstTwo)
+            (_firstTwo, _firstTwoSince) = (firstTwo, clock.GetTimestamp());
+        return clock.GetElapsedTime(_firstTwoSince) >= PatienceWithLarge;
     }
 }

@@ -109,6 +109,27 @@ public sealed class QueueTests
         Assert.All(stuck, static one => Assert.False(one.IsCompleted));
     }
 
+    [Theory]
+    [InlineData(2)]
+    [InlineData(5)]
+    public void Puts_that_have_room_pass_waiting_batches_that_have_none(int batchCount)
+    {
+        DistributedQueue queue = _world.Connect().Queue(Path, new QueueOptions { Capacity = 4 });
+        var four = new ReadOnlyMemory<byte>[4];
+        _world.Finish(queue.PutManyAsync(four));
+        Task[] batches = [.. Enumerable.Range(0, batchCount).Select(_ => queue.PutManyAsync(four).AsTask())];
+        _world.Finish(queue.TakeAsync());
+        Task[] singles = [.. Enumerable.Range(0, 4).Select(_ => queue.PutAsync(default).AsTask())];
+        _world.Clock.RunPosted();
+
+        for (int i = 0; i < 3; i++)
+            Assert.True(_world.Finish(_world.Finish(queue.TakeAsync()).CompleteAsync()));
+        PassSeconds((10 * (batchCount - 1)) + 1);
+
+        Assert.Equal(3, singles.Count(static one => one.IsCompletedSuccessfully));
+        Assert.All(batches, static one => Assert.False(one.IsCompleted));
+    }
+
     [Fact]
     public void An_item_that_is_delayed_is_given_out_when_it_is_due()
     {

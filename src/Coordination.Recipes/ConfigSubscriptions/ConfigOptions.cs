@@ -25,7 +25,8 @@ public sealed class ConfigOptions
     /// <summary>
     /// The file that keeps the last good version, for a start without the ensemble; null, the default, for none. For a
     /// single path the file is the document itself, so you may ship one with the application. The file is always
-    /// replaced as a whole.
+    /// replaced as a whole. If you change to another single path, name another file: the old content would count as
+    /// the document.
     /// </summary>
     public string? LastGoodFile { get; set; }
 

@@ -23,7 +23,7 @@ internal sealed class LastGoodFile(string file, IReadOnlyList<ZPath> paths, bool
 
     /// <summary>
     /// Reads the documents; null if there is no file, or it has none of them. An earlier version of the application may
-    /// have written the file, with more or fewer documents.
+    /// have written the file, with other paths or another order.
     /// </summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public IReadOnlyList<ConfigDocument>? Read()
@@ -40,6 +40,7 @@ internal sealed class LastGoodFile(string file, IReadOnlyList<ZPath> paths, bool
 
         if (Only is { } path)
         {
+            // A file of several other documents cannot be told from a document such as {"/api":"backend1"}.
             byte[]? own = content.AsSpan().StartsWith(FirstOfSeveral)
                 ? ReadSeveral(content)?.GetValueOrDefault(path.Value) : null;
             return [new ConfigDocument(path, own ?? content, default)];
@@ -47,11 +48,10 @@ internal sealed class LastGoodFile(string file, IReadOnlyList<ZPath> paths, bool
 
         if (ReadSeveral(content) is not { } kept)
             return null;
-        ConfigDocument[] documents =
-        [
-            .. kept.Where(one => isSubtree || paths.Any(known => known.Value == one.Key))
-                .Select(static one => new ConfigDocument(one.Key, one.Value, default)),
-        ];
+        IEnumerable<string> wanted = isSubtree
+            ? kept.Keys.Where(key => paths.Any(root => ((ZPath)key).IsAtOrBelow(root))).Order(StringComparer.Ordinal)
+            : paths.Select(static known => known.Value).Where(kept.ContainsKey);
+        ConfigDocument[] documents = [.. wanted.Select(key => new ConfigDocument(key, kept[key], default))];
         return documents.Length > 0 || kept.Count == 0 ? documents : null;
     }
 

@@ -85,6 +85,33 @@ public sealed class LastGoodFileTests : IDisposable
         Assert.Contains(_file, Assert.Single(log.Lines, line => line.Id == 7705).Text);
     }
 
+    [Theory]
+    [InlineData("/a /b", "/b /a", false, "/b /a")]
+    [InlineData("/b /a", "/b /a", true, "/a /b")]
+    [InlineData("/staging /staging/key", "/prod", true, null)]
+    [InlineData("/a /a/key /ab", "/a", true, "/a /a/key")]
+    [InlineData("/ /a /a/key", "/", true, "/ /a /a/key")]
+    public void The_present_options_select_and_order_the_documents(
+        string kept, string paths, bool isSubtree, string? expected)
+    {
+        File.WriteAllText(_file, $"{{{string.Join(',', kept.Split(' ').Select(path => $"\"{path}\":\"Nw==\""))}}}");
+
+        IReadOnlyList<ConfigDocument>? read = new LastGoodFile(_file, [.. paths.Split(' ')], isSubtree).Read();
+
+        Assert.Equal(expected?.Split(' '), read?.Select(static one => one.Path.Value).ToArray());
+    }
+
+    [Fact]
+    public void A_single_document_that_looks_like_several_is_read_whole()
+    {
+        byte[] routes = """{"/api":"backend1","/shop":"backend2"}"""u8.ToArray();
+        File.WriteAllBytes(_file, routes);
+
+        IReadOnlyList<ConfigDocument>? read = new LastGoodFile(_file, ["/routes"], isSubtree: false).Read();
+
+        Assert.Equal(routes, Assert.Single(read ?? []).Content.ToArray());
+    }
+
     private static string Leave(string path, TimeSpan age)
     {
         File.WriteAllText(path, "part");

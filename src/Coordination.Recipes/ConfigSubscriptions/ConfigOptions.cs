@@ -7,6 +7,7 @@ public sealed class ConfigOptions
 {
     /// <summary>
     /// Further documents. They override the first one, and later ones override earlier ones. None by default.
+    /// With <see cref="IsSubtree"/> this order does not count: the znodes of all subtrees are sorted together by path.
     /// </summary>
     public IList<ZPath> Overlays { get; } = [];
 

@@ -5,8 +5,8 @@ public interface IConfigParser<out T>
 {
     /// <summary>Parses the documents.</summary>
     /// <param name="documents">
-    /// The documents that exist, in the order of the options; later ones override earlier ones. For a subtree its
-    /// znodes in path order. Empty only if the configuration is optional.
+    /// The documents that exist, in the order of the options; later ones override earlier ones. For subtrees, the
+    /// znodes of all of them together in path order. Empty only if the configuration is optional.
     /// </param>
     /// <returns>The value. It must not change afterwards.</returns>
     /// <exception cref="Exception">

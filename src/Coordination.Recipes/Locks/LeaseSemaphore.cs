@@ -67,6 +67,10 @@ public sealed class LeaseSemaphore
     }
 
     /// <summary>The holders of permits and the contenders that wait for one, in the order of the line.</summary>
+    /// <remarks>
+    /// <see cref="LockContender.IsHolder"/> is true for the first in line, as many as there are permits now. After the
+    /// number of permits was reduced, it can be false for a contender that still holds one.
+    /// </remarks>
     public async ValueTask<IReadOnlyList<LockContender>> GetContendersAsync(
         CancellationToken cancellationToken = default)
     {

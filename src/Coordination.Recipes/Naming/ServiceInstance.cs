@@ -38,6 +38,7 @@ public sealed record ServiceInstance
 
     /// <summary>
     /// The share of calls that the instance gets, from 0 (chosen last) to <see cref="MaxWeight"/>. Default: 1.
+    /// Only <see cref="ServiceStrategy.Weighted"/> and <see cref="ServiceStrategy.LeastPending"/> use it.
     /// </summary>
     public int Weight { get; init; } = 1;
 

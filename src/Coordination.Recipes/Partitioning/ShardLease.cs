@@ -49,9 +49,10 @@ public sealed class ShardLease : ILease, IGuardingLease
     internal Contender Contender => _grant.Contender;
 
     /// <summary>
-    /// Gives the shard up before the work on it has ended: from the call on this member does not own it any more. When
-    /// the work returns this happens by itself. A member to whose share the shard belongs claims it then; this one may
-    /// do so once the work has returned, after <see cref="PartitionOptions.RetryDelay"/>. Idempotent.
+    /// Gives the shard up before the work on it has ended: from the call on this member does not own it any more. The
+    /// member that has the shard in its share claims it then; this one may do so once the work has returned, after
+    /// <see cref="PartitionOptions.RetryDelay"/>. If the work returns without this call, the member keeps the shard
+    /// until it is to move. Idempotent.
     /// </summary>
     public ValueTask DisposeAsync() => Resignation.Tell() ? _grant.ReleaseAsync() : default;
 

@@ -60,8 +60,9 @@ internal sealed class HostedRun(string name, ContainerReport? told)
     /// <summary>Whether the container runs, or has done its work.</summary>
     public bool HasBegun => State is ContainerRunState.Running or ContainerRunState.Succeeded;
 
-    /// <summary>Whether the container may still be there. If another container has the name, it is not.</summary>
-    public bool IsThere => State is not (null or ContainerRunState.Unclaimed)
+    /// <summary>Whether the container may still run. If another container has the name, it does not.</summary>
+    public bool MayStillRun =>
+        State is not (null or ContainerRunState.Unclaimed or ContainerRunState.Succeeded or ContainerRunState.Failed)
         && (State != ContainerRunState.Refused || ContainerId is not null);
 
     /// <summary>

@@ -204,7 +204,7 @@ internal sealed class RunTable(string runner)
                 Container = container,
                 Tag = tag,
                 MayStart = !Array.Exists(group, one => one.Order < run.Order && !one.IsLeaving && !one.HasBegun),
-                MayStop = !Array.Exists(group, one => one.Order > run.Order && one.IsLeaving && one.IsThere),
+                MayStop = !Array.Exists(group, one => one.Order > run.Order && one.IsLeaving && one.MayStillRun),
                 Past = run.Past,
                 Now = now,
             };

@@ -54,9 +54,6 @@ internal sealed class HostedRun(string name, ContainerReport? told)
     /// <summary>Cancelled when something else is asked. Never disposed: loops may look at it late.</summary>
     public CancellationTokenSource Changed { get; private set; } = new();
 
-    /// <summary>Whether the container is to stop for good.</summary>
-    public bool IsLeaving => Wish is null || IsClaimed == false;
-
     /// <summary>Whether the container runs, or has done its work.</summary>
     public bool HasBegun => State is ContainerRunState.Running or ContainerRunState.Succeeded;
 
@@ -64,6 +61,19 @@ internal sealed class HostedRun(string name, ContainerReport? told)
     public bool MayStillRun =>
         State is not (null or ContainerRunState.Unclaimed or ContainerRunState.Succeeded or ContainerRunState.Failed)
         && (State != ContainerRunState.Refused || ContainerId is not null);
+
+    private ZPath? Claim => Wish?.Request?.Claim?.Znode;
+
+    /// <summary>Whether the container is to stop for good, as another one of its group sees it.</summary>
+    /// <remarks>
+    /// Each container follows its claim by itself. If two have the same znode, the news of one is on its way to the
+    /// other, unless that one cannot read the znode.
+    /// </remarks>
+    public bool IsLeavingFor(HostedRun other)
+    {
+        bool getsSameNews = Claim == other.Claim && ClaimProblem is null;
+        return Wish is null || (getsSameNews ? other.IsClaimed : IsClaimed) == false;
+    }
 
     /// <summary>
     /// Something else is asked, or nothing any more. Returns what is to be cancelled after the lock is left.
@@ -82,7 +92,7 @@ internal sealed class HostedRun(string name, ContainerReport? told)
         ZPath? claim = next?.Request?.Claim?.Znode;
         if (claim is null)
             IsClaimed = true;
-        else if (claim != Wish?.Request?.Claim?.Znode)
+        else if (claim != Claim)
             IsClaimed = null;
         Wish = next;
         if (next?.Request is { } request)

@@ -203,8 +203,10 @@ internal sealed class RunTable(string runner)
                 ClaimProblem = run.ClaimProblem,
                 Container = container,
                 Tag = tag,
-                MayStart = !Array.Exists(group, one => one.Order < run.Order && !one.IsLeaving && !one.HasBegun),
-                MayStop = !Array.Exists(group, one => one.Order > run.Order && one.IsLeaving && one.MayStillRun),
+                MayStart = !Array.Exists(
+                    group, one => one.Order < run.Order && !one.IsLeavingFor(run) && !one.HasBegun),
+                MayStop = !Array.Exists(
+                    group, one => one.Order > run.Order && one.IsLeavingFor(run) && one.MayStillRun),
                 Past = run.Past,
                 Now = now,
             };

@@ -22,6 +22,23 @@ public sealed class ClaimedGroupTests
         Assert.Empty(world.Engine.All);
     });
 
+    [Theory, InlineData(1, 2), InlineData(2, 1)]
+    public Task A_group_with_one_claim_keeps_its_order(int first, int second) => RunnerWorld.RunAsync(async world =>
+    {
+        await using ContainerRunner runner = world.Start();
+        ZPath claim = await world.Client.CreateAsync("/slice");
+        await world.AskAsync(Member($"m{first}", first, claim));
+        await world.AskAsync(Member($"m{second}", second, claim));
+        world.Engine.Acts.Clear();
+
+        await world.Client.DeleteAsync(claim);
+        await world.PassAsync(1);
+        await world.Client.CreateAsync(claim);
+        await world.PassAsync(1);
+
+        Assert.Equal(["end m2", "remove m2", "end m1", "remove m1", "start m1", "start m2"], world.Engine.Acts);
+    });
+
     private static ContainerRequest Member(string name, int order, ZPath claim) => RunnerWorld.Request(name) with
     {
         Group = "shop",

@@ -36,6 +36,12 @@ internal sealed record RunPast
     /// </summary>
     public bool WasStarted { get; init; }
 
+    /// <summary>
+    /// The id of the last container that the runner stopped in order to remove it; null for none. Its exit code is no
+    /// result of the work.
+    /// </summary>
+    public string? InterruptedId { get; init; }
+
     /// <summary>The failures in a row.</summary>
     public int FailureCount { get; init; }
 
@@ -62,8 +68,13 @@ internal sealed record RunPast
 
     /// <summary>The request has changed.</summary>
     /// <param name="isSameWork">Whether it asks for the same as before, so that it is not done again.</param>
-    public RunPast AfterChange(bool isSameWork) =>
-        None with { Limits = Limits, End = isSameWork ? End : null, WasStarted = isSameWork && WasStarted };
+    public RunPast AfterChange(bool isSameWork) => None with
+    {
+        Limits = Limits,
+        InterruptedId = InterruptedId,
+        End = isSameWork ? End : null,
+        WasStarted = isSameWork && WasStarted,
+    };
 
     /// <summary>Somebody has removed a container that must not be started again.</summary>
     public RunPast AfterRemoval() => this with

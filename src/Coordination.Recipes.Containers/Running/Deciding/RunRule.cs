@@ -88,6 +88,8 @@ internal static class RunRule
                 return Start(sight);
             case ContainerStatus.Exited when tag.Since != sight.Wish?.Since:
                 return End(sight); // It has done its work for an earlier request.
+            case ContainerStatus.Exited when container.Id == sight.Past.InterruptedId:
+                return End(sight); // Its claim or its spec came back while the runner stopped it.
             case ContainerStatus.Exited when sight.Past.ExaminedStart != container.StartedAt:
                 return new RunDecision(RunStep.Examine, ContainerRunState.BackingOff);
             case ContainerStatus.Exited:

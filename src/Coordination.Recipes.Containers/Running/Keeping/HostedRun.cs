@@ -110,7 +110,8 @@ internal sealed class HostedRun(string name, ContainerReport? told)
     {
         ContainerId = tag is null ? null : container?.Id;
         bool hasStarted = tag is not null && tag.Since == Wish?.Since && tag.Fingerprint == Wish?.Fingerprint
-            && container?.Status is ContainerStatus.Running or ContainerStatus.Paused or ContainerStatus.Exited;
+            && container?.Status is ContainerStatus.Running or ContainerStatus.Paused or ContainerStatus.Exited
+            && container.Id != Past.InterruptedId;
 
         // Without the claim, the runner removes the container itself. If the claim comes back, the work begins anew.
         Past = Past with { WasStarted = IsClaimed != false && (Past.WasStarted || hasStarted) };

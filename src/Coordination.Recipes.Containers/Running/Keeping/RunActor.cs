@@ -49,8 +49,9 @@ internal sealed class RunActor(
             case RunStep.Examine:
                 return await ExamineAsync(sight, id, cancellationToken).ConfigureAwait(false);
             case RunStep.Stop:
-                await engine.StopAsync(id, grace: null, cancellationToken).ConfigureAwait(false);
-                return past;
+                bool wasRunning = await engine.StopAsync(id, grace: null, cancellationToken).ConfigureAwait(false);
+                bool isUnwanted = sight.IsClaimed == false || sight.Tag?.Fingerprint != sight.Wish?.Fingerprint;
+                return wasRunning && isUnwanted ? past with { InterruptedId = id } : past;
             case RunStep.Remove:
                 // Without force, a container that was started meanwhile stays. A dead one goes only by force.
                 bool isDead = sight.Container?.Status == ContainerStatus.Dead;

@@ -234,7 +234,7 @@ internal sealed class RunTable(string runner)
 
     /// <summary>
     /// Notes what is to be remembered of a step. If something else is asked by now, that is only the limits, which
-    /// the container has all the same, and a start of the same work.
+    /// the container has all the same, an interruption, and a start of the same work.
     /// </summary>
     public void Note(HostedRun run, RunSight before, RunPast past)
     {
@@ -242,7 +242,8 @@ internal sealed class RunTable(string runner)
         {
             bool wasStarted = run.Past.WasStarted || (past.WasStarted && run.Wish?.Work == before.Wish?.Work);
             run.Past = ReferenceEquals(run.Past, before.Past)
-                ? past : run.Past with { Limits = past.Limits, WasStarted = wasStarted };
+                ? past
+                : run.Past with { Limits = past.Limits, InterruptedId = past.InterruptedId, WasStarted = wasStarted };
         }
     }
 

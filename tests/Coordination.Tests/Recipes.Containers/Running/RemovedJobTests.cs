@@ -137,5 +137,36 @@ public sealed class RemovedJobTests
         Assert.Equal((ContainerRunState.Running, 2), ((await world.SeeAsync()).State, StartCountOf(world)));
     });
 
+    [Fact]
+    public Task A_job_starts_anew_if_its_claim_comes_back_during_the_stop() => RunnerWorld.RunAsync(async world =>
+    {
+        world.Engine.StopTime = TimeSpan.FromSeconds(3);
+        await using ContainerRunner runner = world.Start();
+        ZPath claim = await world.Client.CreateAsync("/slice");
+        await world.AskAsync(Job with { Claim = new ContainerClaim { Id = "slice-1", Znode = claim } });
+
+        await world.Client.DeleteAsync(claim);
+        await world.PassAsync(1);
+        await world.Client.CreateAsync(claim);
+        await world.PassAsync(5);
+
+        Assert.Equal((ContainerRunState.Running, 2), ((await world.SeeAsync()).State, StartCountOf(world)));
+    });
+
+    [Fact]
+    public Task A_job_starts_anew_if_its_spec_comes_back_during_the_stop() => RunnerWorld.RunAsync(async world =>
+    {
+        world.Engine.StopTime = TimeSpan.FromSeconds(3);
+        await using ContainerRunner runner = world.Start();
+        await world.AskAsync(Job);
+
+        await world.Runs.RequestAsync(RunnerWorld.Host, Job with { Spec = Job.Spec with { Command = ["other"] } });
+        await world.PassAsync(1);
+        await world.Runs.RequestAsync(RunnerWorld.Host, Job);
+        await world.PassAsync(5);
+
+        Assert.Equal((ContainerRunState.Running, 2), ((await world.SeeAsync()).State, StartCountOf(world)));
+    });
+
     private static int StartCountOf(RunnerWorld world) => world.Engine.Acts.Count(static act => act == "start web-1");
 }

@@ -22,7 +22,8 @@ internal sealed class StatsReader : IProgress<ContainerStatsResponse>
         long cpuTimeNs = (long)(last.CPUStats?.CPUUsage?.TotalUsage ?? 0);
         return new ContainerStats
         {
-            Time = new DateTimeOffset(last.Read),
+            // A missing time would count as a local one, which is out of range east of UTC.
+            Time = last.Read == default ? default : new DateTimeOffset(last.Read),
             CpuTime = TimeSpan.FromTicks(cpuTimeNs / TimeSpan.NanosecondsPerTick),
             MemoryBytes = MemoryOf(last.MemoryStats),
             ProcessCount = (long)(last.PidsStats?.Current ?? 0),

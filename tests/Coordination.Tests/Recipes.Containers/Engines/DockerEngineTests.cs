@@ -9,6 +9,17 @@ public sealed class DockerEngineTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task A_measurement_without_a_time_has_the_default_one_in_any_time_zone()
+    {
+        await using var socket = new DockerSocket(static exchange => exchange.AnswerAsync("{}"));
+        await using DockerEngine engine = socket.Connect();
+
+        ContainerStats stats = await engine.GetStatsAsync("c1", Token);
+
+        Assert.Equal(default, stats.Time);
+    }
+
+    [Fact]
     public async Task A_list_tells_all_that_the_registration_compares()
     {
         const string answer = """

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Runtime.CompilerServices;
 using Coordination.Recipes.Containers.Engines.DockerApi;
 using Docker.DotNet;
@@ -187,7 +188,7 @@ public sealed class DockerEngine : IContainerEngine
             ShowStdout = true,
             ShowStderr = true,
             Follow = options?.Follow ?? false,
-            Tail = options?.Tail is { } count ? $"{count}" : "all",
+            Tail = options?.Tail is { } count ? count.ToString(CultureInfo.InvariantCulture) : "all",
         };
         using MultiplexedStream output = await DockerFailure.TranslateAsync(
             _docker.Containers.GetContainerLogsAsync(container, parameters, cancellationToken),

@@ -137,7 +137,7 @@ internal sealed partial class TreeArbiter : IArbiter
         LeaderElection election = _client.Election(_path, options);
         using var over = CancellationTokenSource.CreateLinkedTokenSource(end);
         Task outdated = WaitForOtherWishAsync(wish, over.Token);
-        Task campaign = election.RunAsLeaderAsync((term, ends) => OwnAsync(election, term, ends), over.Token);
+        Task campaign = election.RunAsLeaderAsync(ServeAsync, over.Token);
         await Task.WhenAny(outdated, campaign).ConfigureAwait(false);
         over.Cancel();
         await outdated.ConfigureAwait(false);
@@ -148,6 +148,20 @@ internal sealed partial class TreeArbiter : IArbiter
         catch (OperationCanceledException) when (!end.IsCancellationRequested)
         {
             // It stands again with the new priority, or not at all.
+        }
+
+        async Task ServeAsync(Leadership term, CancellationToken ends)
+        {
+            try
+            {
+                await OwnAsync(election, term, ends).ConfigureAwait(false);
+            }
+            finally
+            {
+                // The election reads this for each candidacy. With its own priority, a host that cannot take the
+                // addresses would preempt a healthy owner again and again.
+                options.Priority = _isAddressRefused ? 0 : wish.Priority;
+            }
         }
     }
 

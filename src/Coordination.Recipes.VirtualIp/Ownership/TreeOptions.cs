@@ -16,5 +16,9 @@ public sealed class TreeOptions
     /// Whether the owner hands the address over to a candidate with a higher priority. Default: false, the address
     /// stays until its owner fails or leaves.
     /// </summary>
+    /// <remarks>
+    /// If the interface of a candidate refuses the address, that candidate stands behind all others. This lasts until
+    /// it has owned the address, or its priority changes.
+    /// </remarks>
     public bool Preempts { get; set; }
 }

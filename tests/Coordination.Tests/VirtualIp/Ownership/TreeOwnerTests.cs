@@ -293,6 +293,32 @@ public sealed class TreeOwnerTests
         }).Ended;
     });
 
+    [Theory, InlineData(true), InlineData(false)]
+    public Task After_a_refusal_a_host_preempts_nobody_until_it_is_resumed(bool refusesAtOnce) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        simulation.InMemory();
+        await simulation.Spawn("first", async process =>
+        {
+            _first.Refuses = refusesAtOnce;
+            await using VirtualIpOwner broken = Start(process, _first, priority: 150, preempts: true);
+            await process.TimeProvider.DelayAsync(Second);
+            _first.Refuses = true;
+            await using VirtualIpOwner healthy = Start(process, _second, priority: 1, preempts: true);
+            ILease lease = await healthy.WaitForOwnershipAsync();
+
+            await process.TimeProvider.DelayAsync(120 * Second);
+            Assert.True(lease.IsHeld);
+
+            _first.Refuses = false;
+            await broken.PauseAsync();
+            await process.TimeProvider.DelayAsync(Second);
+            broken.Resume();
+            await process.TimeProvider.DelayAsync(5 * Second);
+            Assert.True(_first.HasAddresses);
+        }).Ended;
+    });
+
     private static VirtualIpOwner Start(
         SimulatedProcess process, FakeLink link, int priority = 100, bool preempts = false) =>
         Create(process, link, priority, preempts).Begin();

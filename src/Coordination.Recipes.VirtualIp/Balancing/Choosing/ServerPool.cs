@@ -6,6 +6,9 @@ namespace Coordination.Recipes.VirtualIp.Balancing.Choosing;
 /// </summary>
 internal sealed class ServerPool
 {
+    /// <summary>The servers that are tried for one client before the sorry server.</summary>
+    private const int MostServers = 3;
+
     private readonly Lock _sync = new();
     private readonly SortedDictionary<string, Backend> _present = new(StringComparer.Ordinal);
 
@@ -91,7 +94,7 @@ internal sealed class ServerPool
         lock (_sync)
         {
             // As with keepalived, the servers that are left serve without a quorum only if there is no sorry server.
-            Backend? chosen = _quorum.IsMet || _sorry is null ? _choice.Choose(client, tried) : null;
+            Backend? chosen = _quorum.IsMet || _sorry is null ? Choose(client, tried) : null;
             if (chosen is null && _sorry?.IsOpen(tried) == true)
                 chosen = _sorry;
             if (chosen is not null)
@@ -119,6 +122,9 @@ internal sealed class ServerPool
         BalancingStrategy.ConsistentHash => new HashChoice(new MaglevTable()),
         _ => throw new ArgumentOutOfRangeException(nameof(strategy), strategy, "There is no such strategy."),
     };
+
+    private Backend? Choose(ulong client, List<Backend>? tried) =>
+        tried?.Count >= MostServers ? null : _choice.Choose(client, tried);
 
     private Backend Add(string key, RealServer server)
     {

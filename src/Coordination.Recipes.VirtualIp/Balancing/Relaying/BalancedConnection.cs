@@ -9,9 +9,6 @@ namespace Coordination.Recipes.VirtualIp.Balancing.Relaying;
 internal sealed class BalancedConnection(
     Socket client, ServerPool pool, Dialler dialler, RelayBuffers buffers, TimeProvider clock)
 {
-    /// <summary>The servers that are tried for one client.</summary>
-    private const int MostServers = 3;
-
     private volatile Backend? _backend;
     private volatile Relay? _relay;
 
@@ -28,7 +25,7 @@ internal sealed class BalancedConnection(
             client.Prepare();
             ulong hash = client.RemoteEndPoint is IPEndPoint from ? ClientHash.Of(from.Address) : 0;
             List<Backend>? tried = null;
-            for (int i = 0; i < MostServers && pool.Take(hash, tried) is { } backend; i++)
+            while (pool.Take(hash, tried) is { } backend)
             {
                 if (await TryServeAsync(backend).ConfigureAwait(false))
                     return true;

@@ -231,6 +231,24 @@ public sealed class TcpBalancerTests : IDisposable
         Assert.Equal(_a.Address, Assert.Single(balancer.View.Servers).Server);
     }
 
+    [Fact]
+    public async Task The_sorry_server_gets_a_client_that_three_servers_have_refused()
+    {
+        HeldServer[] gone = [new(), new(), new()];
+        var options = new TcpBalancerOptions { Check = null, SorryServer = _b.Address };
+        await using TcpBalancer balancer = await StartAsync(options, gone);
+        Array.ForEach(gone, static server => server.Dispose());
+
+        using Socket client = await balancer.ConnectAsync();
+        Task<Socket> accepting = _b.AcceptAsync();
+        Task<string> answer = client.ReadAsync(5);
+        Assert.Same(accepting, await Task.WhenAny(accepting, answer));
+        using Socket served = await accepting;
+        await served.WriteAsync("sorry");
+
+        Assert.Equal("sorry", await answer);
+    }
+
     private ValueTask<TcpBalancer> StartAsync(TcpBalancerOptions options) => StartAsync(options, _a, _b);
 
     private static ValueTask<TcpBalancer> StartAsync(TcpBalancerOptions options, params HeldServer[] servers)

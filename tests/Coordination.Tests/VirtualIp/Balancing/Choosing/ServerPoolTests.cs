@@ -121,12 +121,28 @@ public sealed class ServerPoolTests
         Assert.Equal("a:80", Take(pool));
     }
 
+    [Theory, InlineData(2, "a b sorry"), InlineData(3, "a b c sorry"), InlineData(4, "a b c sorry")]
+    public void The_sorry_server_follows_at_most_three_servers_that_refuse(int count, string attempts) =>
+        Assert.Equal(
+            attempts, RefuseAll(Ready(new TcpBalancerOptions { SorryServer = Sorry }, Named("abcd"[..count]))));
+
     private static ServerPool Ready(TcpBalancerOptions options, params RealServer[] servers)
     {
         var pool = new ServerPool(options);
         foreach (Backend backend in pool.Set(servers).Come)
             pool.Note(backend, isUp: true, reason: null);
         return pool;
+    }
+
+    private static RealServer[] Named(string letters, bool isReserve = false) =>
+        [.. letters.Select(letter => new RealServer($"{letter}", 80) { IsReserve = isReserve })];
+
+    private static string RefuseAll(ServerPool pool)
+    {
+        List<Backend> tried = [];
+        while (pool.Take(client: 0, tried) is { } next)
+            tried.Add(next);
+        return string.Join(' ', tried.Select(static one => one.Server.Host));
     }
 
     private static string? Take(ServerPool pool) => pool.Take(client: 0, tried: null)?.Key;

@@ -19,7 +19,10 @@ public sealed record RealServer(string Host, int Port)
     /// <summary>The connections that the server gets at the same time, from 1. Default: no limit.</summary>
     public int MaxConnections { get; init; } = int.MaxValue;
 
-    /// <summary>Whether the server gets clients only while no other server can serve. Default: false.</summary>
+    /// <summary>
+    /// Whether the server gets a client only if no other server can serve, or the attempts to connect to the others
+    /// have failed. It does not stand in for a full server. Default: false.
+    /// </summary>
     public bool IsReserve { get; init; }
 
     /// <summary>Reads <c>host:port</c>. An IPv6 address stands in brackets: <c>[2001:db8::1]:80</c>.</summary>

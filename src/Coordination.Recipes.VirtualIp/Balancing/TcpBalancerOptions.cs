@@ -77,7 +77,7 @@ public sealed class TcpBalancerOptions
 
     /// <summary>
     /// The time in which a server must take a connection, from 1 ms to 10 min. After it, or after a refusal, the client
-    /// gets another server: up to three in all, then the sorry server. Default: 3 s.
+    /// gets another server: up to three, then up to three reserves, then the sorry server. Default: 3 s.
     /// </summary>
     public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromSeconds(3);
 

@@ -25,7 +25,7 @@ internal sealed class Backend
     public EndPoint EndPoint { get; }
 
     /// <summary>The server with its newest weight and limit.</summary>
-    public RealServer Server { get; set; }
+    public RealServer Server { get; private set; }
 
     /// <summary>Whether the server's check succeeds; null before the first result.</summary>
     public bool? IsUp { get; set; }
@@ -42,6 +42,14 @@ internal sealed class Backend
 
     /// <summary>When it is the server's turn again, on the scale of <see cref="TurnChoice"/>.</summary>
     public double Due { get; set; }
+
+    /// <summary>Takes the newest settings of the server.</summary>
+    public void Update(RealServer server)
+    {
+        if (server.IsReserve != Server.IsReserve)
+            Due = 0; // The reserves count their turns on a scale of their own.
+        Server = server;
+    }
 
     /// <summary>Whether the server may get one more connection.</summary>
     /// <param name="tried">The servers that the client cannot be connected to; null for none.</param>

@@ -6,7 +6,7 @@ namespace Coordination.Recipes.VirtualIp.Balancing.Choosing;
 /// </summary>
 internal sealed class ServerPool
 {
-    /// <summary>The servers that are tried for one client before the sorry server.</summary>
+    /// <summary>The servers that are tried for one client. As many reserves follow, then the sorry server.</summary>
     private const int MostServers = 3;
 
     private readonly Lock _sync = new();
@@ -15,13 +15,16 @@ internal sealed class ServerPool
     // Servers that are gone but still have connections. If one comes back, these count.
     private readonly Dictionary<string, Backend> _leaving = new(StringComparer.Ordinal);
     private readonly IServerChoice _choice;
+    private readonly IServerChoice _reserveChoice;
     private readonly Quorum _quorum;
     private readonly Backend? _sorry;
     private readonly bool _areChecked;
+    private Backend[] _primaries = []; // Those that can serve and are no reserves.
 
     public ServerPool(TcpBalancerOptions options)
     {
         _choice = ChoiceOf(options.Strategy);
+        _reserveChoice = ChoiceOf(options.Strategy);
         _quorum = new Quorum(options.Quorum, options.QuorumHysteresis);
         _sorry = options.SorryServer is { } sorry ? new Backend(sorry) : null;
         _areChecked = options.Check is not null;
@@ -57,7 +60,7 @@ internal sealed class ServerPool
             foreach ((string key, RealServer server) in next)
             {
                 if (_present.TryGetValue(key, out Backend? known))
-                    known.Server = server;
+                    known.Update(server);
                 else
                     come.Add(Add(key, server));
             }
@@ -123,13 +126,21 @@ internal sealed class ServerPool
         _ => throw new ArgumentOutOfRangeException(nameof(strategy), strategy, "There is no such strategy."),
     };
 
-    private Backend? Choose(ulong client, List<Backend>? tried) =>
-        tried?.Count >= MostServers ? null : _choice.Choose(client, tried);
+    private Backend? Choose(ulong client, List<Backend>? tried)
+    {
+        if (tried is null)
+            return (_primaries.Length > 0 ? _choice : _reserveChoice).Choose(client, tried);
+
+        int reserveCount = tried.Count(static one => one.Server.IsReserve);
+        if (tried.Count - reserveCount < MostServers && !Array.TrueForAll(_primaries, tried.Contains))
+            return _choice.Choose(client, tried);
+        return reserveCount < MostServers ? _reserveChoice.Choose(client, tried) : null;
+    }
 
     private Backend Add(string key, RealServer server)
     {
         Backend backend = _leaving.Remove(key, out Backend? back) ? back : new Backend(server);
-        backend.Server = server;
+        backend.Update(server);
         backend.IsUp = _areChecked ? null : true;
         backend.Reason = null;
         _present.Add(key, backend);
@@ -146,8 +157,9 @@ internal sealed class ServerPool
     private void Arrange()
     {
         Backend[] able = [.. _present.Values.Where(static one => one is { IsUp: true, Server.Weight: > 0 })];
-        Backend[] first = [.. able.Where(static one => !one.Server.IsReserve)];
-        _choice.Set(first.Length > 0 ? first : able);
+        _primaries = [.. able.Where(static one => !one.Server.IsReserve)];
+        _choice.Set(_primaries);
+        _reserveChoice.Set([.. able.Where(static one => one.Server.IsReserve)]);
         _quorum.Update(able.Sum(static one => (long)one.Server.Weight));
     }
 }

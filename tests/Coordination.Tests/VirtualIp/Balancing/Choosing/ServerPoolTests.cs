@@ -126,6 +126,38 @@ public sealed class ServerPoolTests
         Assert.Equal(
             attempts, RefuseAll(Ready(new TcpBalancerOptions { SorryServer = Sorry }, Named("abcd"[..count]))));
 
+    [Theory]
+    [InlineData("a", "w", "a w sorry")]
+    [InlineData("abcd", "wxyz", "a b c w x y sorry")]
+    [InlineData("", "wxyz", "w x y sorry")]
+    public void The_reserves_follow_the_servers_that_refuse(string primaries, string reserves, string attempts)
+    {
+        var options = new TcpBalancerOptions { SorryServer = Sorry };
+        ServerPool pool = Ready(options, [.. Named(primaries), .. Named(reserves, isReserve: true)]);
+
+        Assert.Equal(attempts, RefuseAll(pool));
+    }
+
+    [Fact]
+    public void A_reserve_does_not_stand_in_for_a_full_server()
+    {
+        ServerPool pool = Ready(new TcpBalancerOptions(), A with { MaxConnections = 1 }, B with { IsReserve = true });
+
+        Assert.Equal("a:80", Take(pool));
+        Assert.Null(Take(pool));
+    }
+
+    [Fact]
+    public void A_server_that_is_no_reserve_any_more_gets_its_turns()
+    {
+        ServerPool pool = Ready(new TcpBalancerOptions { Check = null }, B with { IsReserve = true });
+        Take(pool, 100);
+
+        pool.Set([A, B]);
+
+        Assert.Contains("b:80", Take(pool, 3));
+    }
+
     private static ServerPool Ready(TcpBalancerOptions options, params RealServer[] servers)
     {
         var pool = new ServerPool(options);

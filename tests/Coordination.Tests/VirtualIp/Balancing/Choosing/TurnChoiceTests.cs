@@ -46,7 +46,7 @@ public sealed class TurnChoiceTests
     public void A_server_that_was_full_does_not_catch_up()
     {
         Backend[] servers = Backends.Of(1, 1);
-        servers[1].Server = servers[1].Server with { MaxConnections = 1 };
+        servers[1].Update(servers[1].Server with { MaxConnections = 1 });
         servers[1].ConnectionCount = 1;
         TurnChoice choice = TurnChoice.Equal();
         Assert.Equal([0, 0, 0, 0], Choose(choice, servers, 4));

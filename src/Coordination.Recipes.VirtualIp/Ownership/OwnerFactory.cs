@@ -55,8 +55,9 @@ internal sealed class OwnerFactory
     private static VirtualIpOwner[] MakeByTree(IReadOnlyList<OwnerFactory> all)
     {
         OwnerFactory first = all[0];
-        if (first._client is not { } client || first._options.Tree is not { } tree)
+        if (first._client is not { } client || first._options.Tree is null)
             throw new InvalidOperationException("An election in the tree needs a coordination client.");
+        var tree = TreeOptions.OfGroup([.. all.Select(static one => one._options.Tree).OfType<TreeOptions>()]);
         var links = new List<IAddressLink>();
         try
         {

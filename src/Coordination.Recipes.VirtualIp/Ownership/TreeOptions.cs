@@ -21,4 +21,11 @@ public sealed class TreeOptions
     /// it has owned the address, or its priority changes.
     /// </remarks>
     public bool Preempts { get; set; }
+
+    /// <summary>The options of an election that several virtual IPs share. Any of them can change a default.</summary>
+    internal static TreeOptions OfGroup(IReadOnlyList<TreeOptions> all) => new()
+    {
+        Id = all.FirstOrDefault(static one => one.Id != ContenderId.Default)?.Id ?? ContenderId.Default,
+        Preempts = all.Any(static one => one.Preempts),
+    };
 }

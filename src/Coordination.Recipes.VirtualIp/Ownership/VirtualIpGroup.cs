@@ -11,7 +11,9 @@ namespace Coordination.Recipes.VirtualIp.Ownership;
 /// interface need no group: see <see cref="VirtualIpOptions.MoreAddresses"/>.</para>
 /// <para>The least priority of all counts. If a check of one virtual IP fails or its interface is down, this process
 /// gives all of them up. When the first owner is disposed, all end.</para>
-/// <para>VRRP decides for all, or one election whose path is the same for all.</para>
+/// <para>VRRP decides for all, or one election with the same path for all. In an election,
+/// <see cref="TreeOptions.Preempts"/> holds for all if any of them sets it, and the first <see cref="TreeOptions.Id"/>
+/// that is set counts.</para>
 /// </remarks>
 public sealed class VirtualIpGroup
 {

@@ -150,6 +150,17 @@ public sealed class VirtualIpGroupTests
             52, configure: static vrrp => vrrp.AddressLifetime = TimeSpan.FromSeconds(5)));
     }
 
+    [Theory, InlineData(0), InlineData(1)]
+    public void Any_member_can_set_the_options_of_the_election(int member)
+    {
+        TreeOptions[] all = [new(), new()];
+        all[member] = new TreeOptions { Id = "gateway-1", Preempts = true };
+
+        var shared = TreeOptions.OfGroup(all);
+
+        Assert.Equal(("gateway-1", true), (shared.Id, shared.Preempts));
+    }
+
     private static void Refuses(string part, Action<VirtualIpOptions> other)
     {
         VirtualIpGroup group = new VirtualIpGroup().Add(Inner, Choose()).Add(Outer, options =>

@@ -26,6 +26,7 @@ public sealed partial class VirtualIpOwner : IAsyncDisposable
     private readonly Tracker _tracker;
     private readonly Notifier _notifier;
     private readonly NewestValue<VirtualIpStatus> _status;
+    private readonly bool _usesTree;
     private readonly Lock _turn = new(); // Taken before the arbiter's exclusion, in which it calls back.
     private readonly Lock _sync = new(); // Taken inside that exclusion too.
     private VirtualIpIdentity _identity;
@@ -49,6 +50,7 @@ public sealed partial class VirtualIpOwner : IAsyncDisposable
         _clock = clock;
         _logger = logger;
         _priority = options.Priority;
+        _usesTree = options.Vrrp is null;
         _since = clock.GetUtcNow();
         _tracker = new Tracker([.. options.Checks], clock, LookAgain);
         _notifier = new Notifier([.. options.Callbacks], clock, logger);
@@ -254,7 +256,7 @@ public sealed partial class VirtualIpOwner : IAsyncDisposable
             return new Fitness(0, "this process is paused") { IsPlanned = true };
         return Volatile.Read(ref _isReleasing)
             ? new Fitness(0, "this process hands the address over") { IsPlanned = true }
-            : Fitness.Of(Volatile.Read(ref _priority), _tracker.Statuses);
+            : Fitness.Of(Volatile.Read(ref _priority), _tracker.Statuses, _usesTree);
     }
 
     /// <summary>A check has another result, or the priority was changed.</summary>

@@ -4,7 +4,7 @@ namespace Coordination.Recipes.VirtualIp.Tracking;
 
 /// <summary>
 /// A number in a file. It changes the priority by itself times the weight. So an operator can move the address by
-/// hand: <c>echo -100 > file</c>.
+/// hand: <c>echo -100 > file</c>. That needs <c>Preempts</c>, which is off by default with an election.
 /// </summary>
 /// <remarks>
 /// A missing or empty file counts as 0. A change below −253 keeps the process from owning the address, and so does any

@@ -14,10 +14,17 @@ internal readonly record struct Fitness(int Priority, string? Fault)
 
     /// <param name="priority">The priority before the checks change it.</param>
     /// <param name="checks">The newest status of each check.</param>
-    public static Fitness Of(int priority, IReadOnlyList<CheckStatus> checks)
+    /// <param name="usesTree">Whether an election decides. Only VRRP exempts the priority 255 from weights.</param>
+    public static Fitness Of(int priority, IReadOnlyList<CheckStatus> checks, bool usesTree = false)
     {
         TrackedCondition[] conditions = [.. checks.Select(static check => check.Condition)];
         int effective = EffectivePriority.Of(priority, conditions);
+        if (usesTree && effective == VrrpLimits.OwnerPriority)
+        {
+            long change = conditions.Sum(static one => one.Weight > 0 == one.IsMet ? one.Weight : 0L);
+            effective = (int)Math.Clamp(priority + change, 1, priority);
+        }
+
         if (effective > 0)
             return new Fitness(effective, null);
         CheckStatus failed = checks.First(static check => check.Condition is { Weight: 0, IsMet: false });

@@ -1,6 +1,7 @@
 using Coordination.Recipes.Internal;
 using Coordination.Recipes.VirtualIp.Hosting;
 using Coordination.Recipes.VirtualIp.Ownership;
+using Coordination.Recipes.VirtualIp.Tracking;
 using Coordination.Testing;
 using Coordination.Work;
 using Microsoft.Extensions.DependencyInjection;
@@ -319,17 +320,38 @@ public sealed class TreeOwnerTests
         }).Ended;
     });
 
+    [Theory, InlineData(-100, true), InlineData(-1, false), InlineData(100, false)]
+    public Task A_weight_also_changes_the_priority_255(int weight, bool moves) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        simulation.InMemory();
+        await simulation.Spawn("first", async process =>
+        {
+            var check = new DelegateCheck("web", static _ => ValueTask.FromResult(false)) { Weight = weight };
+            await using VirtualIpOwner owner = Create(process, _first, priority: 255, preempts: true, check).Begin();
+            await owner.WaitForOwnershipAsync();
+
+            await using VirtualIpOwner rival = Start(process, _second, priority: 254);
+            await process.TimeProvider.DelayAsync(20 * Second);
+
+            Assert.Equal(moves, _second.HasAddresses);
+        }).Ended;
+    });
+
     private static VirtualIpOwner Start(
         SimulatedProcess process, FakeLink link, int priority = 100, bool preempts = false) =>
         Create(process, link, priority, preempts).Begin();
 
-    private static VirtualIpOwner Create(SimulatedProcess process, FakeLink link, int priority, bool preempts)
+    private static VirtualIpOwner Create(
+        SimulatedProcess process, FakeLink link, int priority, bool preempts, TrackedCheck? check = null)
     {
         VirtualIpOptions options = new VirtualIpOptions().UseTree(Path, priority, tree =>
         {
             tree.Id = process.Name;
             tree.Preempts = preempts;
         });
+        if (check is not null)
+            options.Track(check);
         var arbiter = new TreeArbiter(
             process.Client, Path, options.Tree!, link, logs: null, NullLogger.Instance); // Not null: it was chosen.
         var identity = new VirtualIpIdentity("web", "eth0", ["10.0.0.100/24"]);

@@ -8,8 +8,9 @@ public sealed class DockerEngineTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
+    // Only east of UTC would a local time be out of range: set TZ=Asia/Tokyo to cover that.
     [Fact]
-    public async Task A_measurement_without_a_time_has_the_default_one_in_any_time_zone()
+    public async Task A_measurement_without_a_time_has_the_default_one()
     {
         await using var socket = new DockerSocket(static exchange => exchange.AnswerAsync("{}"));
         await using DockerEngine engine = socket.Connect();

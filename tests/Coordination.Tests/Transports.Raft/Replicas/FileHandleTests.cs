@@ -69,9 +69,9 @@ public sealed class FileHandleTests
     public Task A_member_that_cannot_sync_the_directory_gets_it_later() => Simulation.RunAsync(1, async simulation =>
     {
         ReplicaUnderTest[] worlds = await CatchUpAsync(
-            simulation, bytes: 900_000, static worlds => worlds[2].Disk.LacksHandles |= IsReceiving(worlds[2]), 70);
+            simulation, bytes: 900_000, static worlds => worlds[2].Disk.LacksHandles |= IsReceiving(worlds[2]));
 
-        Assert.Equal(1, Count(worlds, EventIds.ReceivingStopped));
+        Assert.Equal(2, Count(worlds, EventIds.ReceivingStopped)); // The second attempt comes after 2 s.
         Assert.Equal(1, Count(worlds, EventIds.SnapshotReceived));
     });
 
@@ -107,9 +107,8 @@ public sealed class FileHandleTests
     /// <param name="simulation">Where it runs.</param>
     /// <param name="bytes">The size of each of three znodes.</param>
     /// <param name="disturb">Called in these 5 s before all work on a disk.</param>
-    /// <param name="seconds">The time that replica 3 then has to catch up.</param>
     private static async Task<ReplicaUnderTest[]> CatchUpAsync(
-        Simulation simulation, int bytes, Action<ReplicaUnderTest[]> disturb, int seconds = 10)
+        Simulation simulation, int bytes, Action<ReplicaUnderTest[]> disturb)
     {
         var network = new SimulatedNetwork(simulation);
         var disks = new WatchedWork(simulation.TimeProvider);
@@ -130,7 +129,7 @@ public sealed class FileHandleTests
         Assert.NotEqual(replicas[0].Ensemble.LastZxid, replicas[2].Ensemble.LastZxid);
         disks.Before = null;
         Array.ForEach(worlds, world => world.Disk.LacksHandles = false);
-        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(seconds));
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(10));
 
         Assert.Equal(replicas[0].Ensemble.LastZxid, replicas[2].Ensemble.LastZxid);
         foreach (RunningReplica replica in replicas)

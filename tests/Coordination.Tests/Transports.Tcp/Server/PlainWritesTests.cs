@@ -198,8 +198,9 @@ public sealed class PlainWritesTests
         {
             ZNode znode = await client.GetAsync(path);
             Stat stat = znode.Stat;
+            long? owner = stat.EphemeralOwner == SessionId.None ? null : stat.EphemeralOwner.Value - begin;
             told.Add($"{path}: {Convert.ToHexString(znode.Data.Span)}, null: {NoData.Is(znode.Data)}, "
-                + $"version {stat.Version}, {stat.Cversion}, owner {stat.EphemeralOwner}, "
+                + $"version {stat.Version}, {stat.Cversion}, owner {owner}, "
                 + $"zxid {stat.Mzxid.Value - begin}, {stat.Pzxid.Value - begin}");
         }
 

@@ -21,7 +21,7 @@ internal readonly record struct Fitness(int Priority, string? Fault)
         int effective = EffectivePriority.Of(priority, conditions);
         if (usesTree && effective == VrrpLimits.OwnerPriority)
         {
-            long change = conditions.Sum(static one => one.Weight > 0 == one.IsMet ? one.Weight : 0L);
+            long change = conditions.Sum(static one => (one.Weight > 0) == one.IsMet ? one.Weight : 0L);
             effective = (int)Math.Clamp(priority + change, 1, priority);
         }
 

@@ -35,7 +35,7 @@ public sealed class LeaderElection
         options.Validate();
         Client = client;
         Path = path;
-        _options = options;
+        _options = options; // No copy: the owner of a virtual IP changes the priority between candidacies.
         _line = new ContenderLine(client, path);
         _logger = LoopLogger.Of<LeaderElection>(client, options.LoggerFactory);
     }

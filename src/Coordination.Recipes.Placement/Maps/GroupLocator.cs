@@ -42,12 +42,17 @@ internal sealed class GroupLocator
         if (!_map.Exchanges.TryGetValue(group, out IReadOnlyList<(int From, int To)>? exchanges))
             return;
         for (int i = 0; i < exchanges.Count; i++) // An enumerator would be allocated.
-        {
-            (int from, int to) = exchanges[i];
-            int index = devices.IndexOf(from);
-            if (index >= 0 && !devices.Contains(to) && _map.EffectiveReweight(to) != Reweight.Out)
-                devices[index] = to;
-        }
+            TryExchange(exchanges[i], devices);
+    }
+
+    /// <summary>Applies one exchange. Returns whether it has had an effect.</summary>
+    public bool TryExchange((int From, int To) exchange, Span<int> devices)
+    {
+        int index = devices.IndexOf(exchange.From);
+        if (index < 0 || devices.Contains(exchange.To) || _map.EffectiveReweight(exchange.To) == Reweight.Out)
+            return false;
+        devices[index] = exchange.To;
+        return true;
     }
 
     /// <summary>Writes the devices to which the group's data belongs, up or down.</summary>

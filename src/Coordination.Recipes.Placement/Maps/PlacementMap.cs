@@ -65,7 +65,7 @@ public sealed class PlacementMap
 
     /// <summary>
     /// Exchanges of single devices (from, to) that apply after the rule, by group. They keep a placement balanced or
-    /// pinned (Ceph's <c>pg-upmap-items</c>). A change of the hierarchy, the pool or a status replaces those that then
+    /// pinned (Ceph's <c>pg-upmap-items</c>). A change of the hierarchy, the pool or a status corrects those that then
     /// break a rule of the form "take, choose(leaf), emit".
     /// </summary>
     public IReadOnlyDictionary<uint, IReadOnlyList<(int From, int To)>> Exchanges { get; }
@@ -231,6 +231,9 @@ public sealed class PlacementMap
     }
 
     internal PlacementMap WithoutExchanges() => Copy(exchanges: NoExchanges);
+
+    internal PlacementMap WithAllIn() => Copy(statuses: new SortedDictionary<int, DeviceStatus>(
+        _statuses.ToDictionary(one => one.Key, one => one.Value with { Standing = DeviceStanding.In })));
 
     internal bool Contains(int device) => ((List<int>)Devices).BinarySearch(device) >= 0;
 

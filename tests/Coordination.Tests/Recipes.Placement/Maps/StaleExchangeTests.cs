@@ -52,6 +52,30 @@ public sealed class StaleExchangeTests
         Assert.NotEqual(0, mended);
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public void When_all_devices_are_back_in_any_order_every_group_is_where_it_was(bool isErasureCoded)
+    {
+        PlacementMap first = Racks.Map().With(Balanced.Pool with { IsErasureCoded = isErasureCoded }).Balanced();
+        PlacementMap map = first;
+        var random = new Random(1);
+        for (int outage = 0; outage < TestScale.Cases(20, quick: 12); outage++)
+        {
+            int[] devices = outage % 2 == 0
+                ? [.. first.Devices.Skip(6 * random.Next(4)).Take(6)]
+                : random.GetItems<int>([.. first.Devices], 4);
+            foreach (DeviceStanding standing in new[] { DeviceStanding.Absent, DeviceStanding.In })
+            {
+                random.Shuffle(devices);
+                foreach (int[] some in devices.Chunk(random.Next(1, 7)))
+                    CheckRule(map = map.With(standing, some));
+            }
+
+            Assert.All(first.Exchanges.Keys, group => Assert.Equal(TargetOf(first, group), TargetOf(map, group)));
+        }
+
+        Assert.All(map.Exchanges.Values, exchanges => Assert.InRange(exchanges.Count, 1, 2 * map.Pool.Size));
+    }
+
     // Earlier releases kept all exchanges.
     [Fact]
     public void Balancing_mends_a_map_that_was_stored_with_stale_exchanges() =>

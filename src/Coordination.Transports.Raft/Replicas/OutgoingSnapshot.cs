@@ -21,6 +21,9 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
     // Heartbeats wait behind the parts. This is well below an election time-out at the default tick.
     private static readonly TimeSpan LongestQueue = TimeSpan.FromMilliseconds(300);
 
+    private static readonly TimeSpan ShortestPause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
+
     private readonly long _begun = time.GetTimestamp();
     private long _sentBytes;
 
@@ -53,6 +56,14 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
 
     /// <summary>Whether the receiver has last said that it has nothing of this snapshot.</summary>
     public bool IsDropped { get; set; }
+
+    /// <summary>
+    /// The pause before the next attempt; zero unless <see cref="IsDropped"/>. It is four times as long as this attempt
+    /// took, so a receiver with a full disk does not keep the link busy.
+    /// </summary>
+    public TimeSpan PauseAfterDrop => TimeSpan.FromTicks(IsDropped
+        ? Math.Clamp(4 * time.GetElapsedTime(_begun, Asked).Ticks, ShortestPause.Ticks, LongestPause.Ticks)
+        : 0);
 
     /// <summary>
     /// Whether the next answer follows the check of a large snapshot. That takes seconds for a million znodes.

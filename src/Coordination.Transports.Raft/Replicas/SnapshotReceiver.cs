@@ -91,7 +91,7 @@ internal sealed partial class SnapshotReceiver(
             CountFailure(error.LacksHandles ? "this replica has no free file handle" : "this replica's disk is full");
             End();
 
-            // The leader then awaits no check. It begins again when its usual patience ends.
+            // The leader then awaits no check. It begins again after a pause.
             parts.Peers.Send(peer, new PeerMessage.SnapshotWanted(part.Position, Offset: 0));
         }
         catch (StorageException)

@@ -61,16 +61,7 @@ internal sealed partial class SnapshotSender(
             Take(message);
 
         foreach ((byte peer, OutgoingSnapshot sending) in _sendings.ToArray())
-        {
-            int late = _late.GetValueOrDefault(peer);
-            TimeSpan patience =
-                (sending.AwaitsCheck ? PatienceAtEnd * (1 + (sending.Bytes >> 30)) : Patience) * (1 << late);
-            if (time.GetElapsedTime(sending.Asked) <= patience)
-                continue;
-            _late[peer] = Math.Min(late + 1, MostDoublings);
-            string reason = $"the replica has not answered for {(long)patience.TotalSeconds} s";
-            GiveUp(peer, sending, reason, mayResume: true);
-        }
+            GiveUpIfOverdue(peer, sending);
 
         _interrupted.CloseOld();
         _isSending = _sendings.Count > 0 || !_interrupted.IsEmpty;
@@ -100,6 +91,24 @@ internal sealed partial class SnapshotSender(
                 GiveUp(lost.Peer, sending, "the connection broke", mayResume: true); // A part may be lost.
                 break;
         }
+    }
+
+    private void GiveUpIfOverdue(byte peer, OutgoingSnapshot sending)
+    {
+        int late = _late.GetValueOrDefault(peer);
+        TimeSpan patience =
+            (sending.AwaitsCheck ? PatienceAtEnd * (1 + (sending.Bytes >> 30)) : Patience) * (1 << late);
+        if (time.GetElapsedTime(sending.Asked) <= patience + sending.PauseAfterDrop)
+            return;
+        if (sending.IsDropped)
+        {
+            // It has answered, so it is not slow. More patience would only delay it when it has room again.
+            GiveUp(peer, sending, "the replica has dropped it, see its log", mayResume: true);
+            return;
+        }
+
+        _late[peer] = Math.Min(late + 1, MostDoublings);
+        GiveUp(peer, sending, $"the replica has not answered for {(long)patience.TotalSeconds} s", mayResume: true);
     }
 
     private void Begin(byte peer, long term, long logStart, long commit)

@@ -121,14 +121,14 @@ public sealed class LogTrimmingTests
         RunningReplica late = world.Start(absent, 1, 2, 3);
 
         Fill(world.DiskOf(absent));
-        await world.PassAsync(60_000);
+        await world.PassAsync(90_000);
 
         Assert.Null(late.Ensemble.Failure);
         Assert.Contains(world.LogOf(absent).Lines, line => line.Id == EventIds.ReceivingStopped);
-        Assert.InRange(world.LogOf(absent).Lines.Count(line => line.Id == EventIds.ReceivesSnapshot), 2, 6);
+        Assert.InRange(world.LogOf(absent).Lines.Count(line => line.Id == EventIds.ReceivesSnapshot), 2, 25);
         Assert.Empty(world.DiskOf(absent).List("snap"));
         world.DiskOf(absent).Spare();
-        await world.PassAsync(70_000);
+        await world.PassAsync(5_000);
         Assert.Equal(world.Replicas[leader].Ensemble.Digest, late.Ensemble.Digest);
         await world.StopAllAsync();
     });

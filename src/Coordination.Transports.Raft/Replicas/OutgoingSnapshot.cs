@@ -21,7 +21,7 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
     // Heartbeats wait behind the parts. This is well below an election time-out at the default tick.
     private static readonly TimeSpan LongestQueue = TimeSpan.FromMilliseconds(300);
 
-    private static readonly TimeSpan ShortestPause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ShortestPause = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
 
     private readonly long _begun = time.GetTimestamp();
@@ -58,17 +58,16 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
     public bool IsDropped { get; set; }
 
     /// <summary>
-    /// The pause before the next attempt; zero unless <see cref="IsDropped"/>. It is four times as long as this attempt
-    /// took, so a receiver with a full disk does not keep the link busy.
+    /// The time from <see cref="Asked"/> to the next attempt, if this one is dropped. It grows with the length of this
+    /// one, so a receiver with a full disk does not keep the link busy.
     /// </summary>
-    public TimeSpan PauseAfterDrop => TimeSpan.FromTicks(IsDropped
-        ? Math.Clamp(4 * time.GetElapsedTime(_begun, Asked).Ticks, ShortestPause.Ticks, LongestPause.Ticks)
-        : 0);
+    public TimeSpan PauseAfterDrop => TimeSpan.FromTicks(
+        Math.Clamp(4 * time.GetElapsedTime(_begun, Asked).Ticks, ShortestPause.Ticks, LongestPause.Ticks));
 
     /// <summary>
     /// Whether the next answer follows the check of a large snapshot. That takes seconds for a million znodes.
     /// </summary>
-    public bool AwaitsCheck => !IsDropped && Bytes > PartSizes.MostBytes && Bytes - ConfirmedBytes <= PartBytes;
+    public bool AwaitsCheck => Bytes > PartSizes.MostBytes && Bytes - ConfirmedBytes <= PartBytes;
 
     /// <summary>As many parts as pass in <see cref="LongestQueue"/> at the speed so far, and at least one.</summary>
     private int Window => (int)Math.Clamp(

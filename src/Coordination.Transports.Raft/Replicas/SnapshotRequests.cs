@@ -1,10 +1,12 @@
+using Coordination.Transports.Raft.Storage;
+
 namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
 /// Asks for a new snapshot when a member needs one, and the log continues none on the disk. Only the thread of the
 /// <see cref="SnapshotSender"/> uses this class.
 /// </summary>
-internal sealed class SnapshotRequests(ReplicaParts parts, TimeProvider time)
+internal sealed class SnapshotRequests(SnapshotFiles files, ReplicaParts parts, TimeProvider time)
 {
     private const int MostDoublings = 5;
 
@@ -14,10 +16,11 @@ internal sealed class SnapshotRequests(ReplicaParts parts, TimeProvider time)
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
 
     // The requests since the last transfer began. Each doubles the pause before the next one. They are counted anew if
-    // snapshots succeed and the log's start moves: then writes have outdated them.
+    // a full disk gains room, or if snapshots succeed and the log's start moves: then writes have outdated them.
     private int _count;
     private long _requestedAt;
     private long _logStart;
+    private long _freeBytes; // At the last request.
     private long? _zxidBefore; // Of the newest snapshot at the last request; null after a transfer.
 
     /// <summary>Whether the snapshot of the last request has been written, and was not sent.</summary>
@@ -40,13 +43,15 @@ internal sealed class SnapshotRequests(ReplicaParts parts, TimeProvider time)
     {
         if (logStart != _logStart && !parts.Taker.HasMissed)
             (_logStart, _count) = (logStart, 0);
+        if (parts.Taker is { LacksDisk: true, IsTaking: false } && files.FreeBytes / 2 > _freeBytes)
+            _count = 0;
         return time.GetElapsedTime(_requestedAt) >= PresentPause;
     }
 
     /// <summary>Asks at once.</summary>
     public void Request()
     {
-        (_requestedAt, _zxidBefore) = (time.GetTimestamp(), parts.Taker.LastZxid);
+        (_requestedAt, _zxidBefore, _freeBytes) = (time.GetTimestamp(), parts.Taker.LastZxid, files.FreeBytes);
         _count = Math.Min(_count + 1, MostDoublings);
         parts.Applier.Post(ApplierMessage.TakeSnapshot.Instance);
     }

@@ -37,7 +37,7 @@ internal sealed partial class SnapshotSender(
     private readonly Dictionary<byte, OutgoingSnapshot> _sendings = [];
     private readonly PartSizes _sizes = new(time);
     private readonly InterruptedSnapshots _interrupted = new(time);
-    private readonly SnapshotRequests _requests = new(parts, time);
+    private readonly SnapshotRequests _requests = new(files, parts, time);
 
     // The number of transfers to a replica that took too long. Each of them doubles the patience for the next one.
     // Otherwise a replica with a slow connection or a slow disk would begin again for ever.
@@ -61,7 +61,12 @@ internal sealed partial class SnapshotSender(
             Take(message);
 
         foreach ((byte peer, OutgoingSnapshot sending) in _sendings.ToArray())
-            GiveUpIfOverdue(peer, sending);
+        {
+            if (sending.IsDropped)
+                GiveUpAfterPause(peer, sending);
+            else
+                GiveUpIfOverdue(peer, sending);
+        }
 
         _interrupted.CloseOld();
         _isSending = _sendings.Count > 0 || !_interrupted.IsEmpty;
@@ -93,20 +98,21 @@ internal sealed partial class SnapshotSender(
         }
     }
 
+    private void GiveUpAfterPause(byte peer, OutgoingSnapshot sending)
+    {
+        if (time.GetElapsedTime(sending.Asked) <= sending.PauseAfterDrop)
+            return;
+        _late.Remove(peer); // It has answered. More patience would only delay it when it has room again.
+        GiveUp(peer, sending, "the replica has dropped it, see its log");
+    }
+
     private void GiveUpIfOverdue(byte peer, OutgoingSnapshot sending)
     {
         int late = _late.GetValueOrDefault(peer);
         TimeSpan patience =
             (sending.AwaitsCheck ? PatienceAtEnd * (1 + (sending.Bytes >> 30)) : Patience) * (1 << late);
-        if (time.GetElapsedTime(sending.Asked) <= patience + sending.PauseAfterDrop)
+        if (time.GetElapsedTime(sending.Asked) <= patience)
             return;
-        if (sending.IsDropped)
-        {
-            // It has answered, so it is not slow. More patience would only delay it when it has room again.
-            GiveUp(peer, sending, "the replica has dropped it, see its log", mayResume: true);
-            return;
-        }
-
         _late[peer] = Math.Min(late + 1, MostDoublings);
         GiveUp(peer, sending, $"the replica has not answered for {(long)patience.TotalSeconds} s", mayResume: true);
     }

@@ -2,6 +2,7 @@ using Coordination.Testing;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -108,6 +109,40 @@ public sealed class LogTrimmingTests
         await world.PassAsync(150_000);
         Assert.Equal(world.Replicas[leader].Ensemble.Digest, world.Replicas[absent].Ensemble.Digest);
         await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_leader_writes_the_snapshot_of_a_member_as_soon_as_it_has_room_again() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartAsync(simulation);
+        (byte leader, byte absent) = (world.Leader, (byte)(world.Leader % 3 + 1));
+        await world.StopAsync(absent);
+        await CreateAsync(world, 3 * WritesPerTrim);
+        Fill(world.DiskOf(leader));
+        world.Start(absent, 1, 2, 3);
+        await world.PassAsync(1_000);
+        await world.StopAsync((byte)(absent % 3 + 1));
+        await world.PassAsync(90_000);
+        Assert.False(world.HasGotSnapshot(absent));
+
+        world.DiskOf(leader).Spare();
+        await world.PassAsync(5_000);
+
+        Assert.True(world.HasGotSnapshot(absent));
+        await world.StopAllAsync();
+    });
+
+    [Theory, InlineData(0, 4), InlineData(5, 20), InlineData(100, 60)]
+    public Task The_pause_after_a_dropped_transfer_follows_its_length(int seconds, int pauseSeconds) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        using IStorageFile file = new SimulatedDisk(simulation.Random).Create("snapshot");
+        var sending = new OutgoingSnapshot(term: 1, default, file, simulation.TimeProvider);
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(seconds));
+        sending.Asked = simulation.TimeProvider.GetTimestamp();
+
+        Assert.Equal(pauseSeconds, sending.PauseAfterDrop.TotalSeconds, tolerance: 0.1);
     });
 
     [Fact]

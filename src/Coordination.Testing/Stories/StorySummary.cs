@@ -29,7 +29,7 @@ internal static class StorySummary
 
     private static void Append(StringBuilder message, StoryRow row, int width)
     {
-        message.Append(row.Mark is null ? "  " : "> ").Append($"{StoryText.Of(row.At),12}  ")
+        message.Append(row.Mark is null ? "  " : "> ").Append(StoryText.Of(row.At).PadLeft(12)).Append("  ")
             .Append(row.Process.PadRight(width)).Append("  ").AppendLine(row.Text.Split('\n')[0].TrimEnd());
         if (row.Mark is not null)
             message.Append(' ', width + 18).Append("^ ").Append(row.Mark).AppendLine(".");

@@ -146,7 +146,9 @@ public sealed class PlacementMap
     public PlacementMap Edit(Func<CrushMapEditor, CrushMapEditor> edit)
     {
         ArgumentNullException.ThrowIfNull(edit);
-        return With(edit(Crush.Edit()).ToMap());
+        CrushMap edited = edit(Crush.Edit()).ToMap();
+        PoolRules.CheckStart(Crush, edited, Pool);
+        return With(edited);
     }
 
     /// <summary>Returns the map with another pool.</summary>

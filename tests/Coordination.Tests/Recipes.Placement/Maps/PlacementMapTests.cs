@@ -68,6 +68,23 @@ public sealed class PlacementMapTests
     }
 
     [Fact]
+    public void A_class_in_a_uniform_bucket_is_refused_if_the_rule_would_lose_its_start()
+    {
+        CrushMap crush = new CrushMapBuilder("host", "root")
+            .Add("root", "default", root => root
+                .Add("host", "new", host => host.Device(0, deviceClass: "ssd"))
+                .Add("host", "old", host => host.Device(1), BucketAlgorithm.Uniform))
+            .ReplicatedRule("fast", "default", "host", "ssd").Build();
+        PlacementMap map = PlacementMap.Create(crush, "fast", groups: 8, replicas: 1);
+        Assert.Equal(1, map.Target(0, new int[1]));
+        Assert.Equal(0, map.With(crush.Edit().SetDeviceClass("osd.1", "ssd").ToMap()).Target(0, new int[1]));
+
+        var refused = Assert.Throws<CrushEditException>(() => map.Edit(edit => edit.SetDeviceClass("osd.1", "ssd")));
+
+        Assert.Contains("'default~ssd'", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_rule_that_ends_at_racks_does_not_replace_one_that_ends_at_devices()
     {
         CrushMap crush = ByRackAlone();

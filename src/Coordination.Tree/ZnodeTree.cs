@@ -230,11 +230,7 @@ public sealed class ZnodeTree
     /// Lets session ids go on from the zxid, with which an ensemble begins above all earlier ones. Clients remember the
     /// ids that those gave them, and would take the ephemeral znodes of other clients for their own.
     /// </summary>
-    internal void SkipSessionIds()
-    {
-        const long Bound = 1L << 55; // Half of the numbers that an id has room for.
-        _state.Sessions.Opened = Math.Max(_state.Sessions.Opened, LastZxid.Value % Bound);
-    }
+    internal void SkipSessionIds() => _state.Sessions.SkipTo(LastZxid);
 
     /// <summary>
     /// Clears <c>/zookeeper/config</c> before another ensemble begins with this tree. It names the servers of the old

@@ -13,6 +13,11 @@ internal sealed class SessionTable
 
     private const int CounterBits = 56;
 
+    // A skip to a zxid ends in the first half of the numbers. One from above it leaves a quarter for new sessions.
+    private const long Half = 1L << (CounterBits - 1);
+    private const long MostSkipped = Half + (Half / 2);
+    private const int SlowdownAboveZxid = 100;
+
     /// <summary>The digests are updated at the latest when this many sessions have changed.</summary>
     private const int MostChanged = 1 << 10;
 
@@ -56,6 +61,18 @@ internal sealed class SessionTable
         _sessions.Add(id, session);
         NoteChange(session);
         return record;
+    }
+
+    /// <summary>Skips the ids that an earlier ensemble may have given after it had this table.</summary>
+    /// <param name="begin">The first zxid of the new ensemble. It grows by 2,000,000 a second.</param>
+    /// <remarks>
+    /// Ids that were imported from ZooKeeper may be above it. They go on by a hundredth of it, which is enough for
+    /// 20,000 sessions a second.
+    /// </remarks>
+    public void SkipTo(Zxid begin)
+    {
+        long first = begin.Value % Half;
+        Opened = first > Opened ? first : Math.Max(Opened, Math.Min(Opened + (first / SlowdownAboveZxid), MostSkipped));
     }
 
     /// <summary>Adds a session from a snapshot. Returns false if it exists already.</summary>

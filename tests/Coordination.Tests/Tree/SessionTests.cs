@@ -21,6 +21,30 @@ public sealed class SessionTests
         Assert.NotEqual(first, second);
     }
 
+    /// <summary>The larger counters are those of ZooKeeper's hosts: after two years of uptime, and at most.</summary>
+    [Theory, InlineData(0), InlineData(63_000_000_000L << 16), InlineData((1L << 55) - 1)]
+    public void Two_restorations_a_second_apart_leave_room_for_the_sessions_between_them(long opened)
+    {
+        const long Begin = 3_880_000_000_000_000; // The first zxid of a cluster that is restored in 2027.
+        SessionTable first = new() { Opened = opened }, second = new() { Opened = opened };
+
+        first.SkipTo(new Zxid(Begin));
+        second.SkipTo(new Zxid(Begin + 2_000_000));
+
+        Assert.InRange(first.Opened - opened, 1L << 40, Begin);
+        Assert.InRange(second.Opened - first.Opened, 20_000, 2_000_000);
+    }
+
+    [Fact]
+    public void Restorations_without_end_leave_room_for_sessions()
+    {
+        var table = new SessionTable();
+        for (int i = 0; i < 1_000; i++)
+            table.SkipTo(new Zxid(long.MaxValue));
+
+        Assert.InRange(table.Opened, 1L << 55, 3L << 54);
+    }
+
     [Fact]
     public void The_replica_number_that_marks_a_time_to_live_is_refused() =>
         Assert.Equal(

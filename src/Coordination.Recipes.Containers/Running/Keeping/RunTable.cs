@@ -96,7 +96,10 @@ internal sealed class RunTable(string runner)
     {
         lock (_sync)
         {
-            if (run.Changed.Token != asked || run.IsClaimed == isThere)
+            if (run.Changed.Token != asked)
+                return false;
+            run.ClaimProblem = null;
+            if (run.IsClaimed == isThere)
                 return false;
             run.IsClaimed = isThere;
             run.Past = run.Past with { RetryAt = TimeSpan.Zero }; // What failed before does not delay the end.

@@ -34,6 +34,24 @@ public sealed class RunTableTests
         Assert.Equal((counts, 0), (run.Past.WasStarted, run.Past.FailureCount));
     }
 
+    [Fact]
+    public void A_container_that_can_read_its_claim_again_gets_the_news_of_its_group()
+    {
+        var claim = new ContainerClaim { Id = "slice-1", Znode = "/slice" };
+        ContainerRequest request = RunnerWorld.Request() with { Group = "shop", Claim = claim };
+        var table = new RunTable("/containers/h1");
+        HostedRun run = Ask(table, request, revision: 7);
+        HostedRun other = Ask(new RunTable("/containers/h1"), request, revision: 7);
+        other.IsClaimed = false;
+        table.TryTakeClaim(run, isThere: true, run.Changed.Token);
+
+        table.TryTakeClaimProblem(run, "It cannot be read.", run.Changed.Token);
+        Assert.False(run.IsLeavingFor(other));
+
+        table.TryTakeClaim(run, isThere: true, run.Changed.Token);
+        Assert.True(run.IsLeavingFor(other));
+    }
+
     private static HostedRun Ask(RunTable table, ContainerRequest request, long revision)
     {
         var stat = default(Stat) with { Czxid = new Zxid(7), Mzxid = new Zxid(revision) };

@@ -52,7 +52,8 @@ internal sealed class KeptReaper(ICoordinationClient client)
             static slice => slice.Path,
             slice => _seen.TryGetValue(slice.Path, out (Zxid ChangedAt, TimeSpan Since) seen)
                 && seen.ChangedAt == slice.ChangedAt ? seen : (slice.ChangedAt, now));
-        _spared.RemoveWhere(path => !_seen.ContainsKey(path));
+        if (_spared.Count > 0)
+            _spared.IntersectWith(book.Kept.Where(slice => LacksHost(book, slice)).Select(static slice => slice.Path));
         List<SliceEntry> hostless =
             await FindHostlessAsync(book, follower.Settled, cancellationToken).ConfigureAwait(false);
         IEnumerable<SliceEntry> expired = book.Kept.Where(slice => now - _seen[slice.Path].Since > TimeOf(slice));
@@ -83,14 +84,17 @@ internal sealed class KeptReaper(ICoordinationClient client)
     {
         SliceEntry[] suspects =
         [
-            .. book.Kept.Where(slice => slice.Record.Host is { } host && slice.Record.HostSince <= settled.Value
-                && book.FindHost(host)?.Counts(slice) != true && !_spared.Contains(slice.Path)).Take(MostAtOnce),
+            .. book.Kept.Where(slice => slice.Record.HostSince <= settled.Value && LacksHost(book, slice)
+                && !_spared.Contains(slice.Path)).Take(MostAtOnce),
         ];
         bool?[] areGone = await Task.WhenAll(suspects.Select(slice => IsHostGoneAsync(book, slice, cancellationToken)))
             .ConfigureAwait(false);
         _spared.UnionWith(suspects.Where((_, i) => areGone[i] == false).Select(static slice => slice.Path));
         return [.. suspects.Where((_, i) => areGone[i] == true)];
     }
+
+    private static bool LacksHost(PoolBook book, SliceEntry slice) =>
+        slice.Record.Host is { } host && book.FindHost(host)?.Counts(slice) != true;
 
     // Null if the server is busy or has failed. The next look asks again.
     private async Task<bool?> IsHostGoneAsync(PoolBook book, SliceEntry slice, CancellationToken stop)

@@ -1,4 +1,7 @@
 using Coordination.Recipes.Pooling;
+using Coordination.Recipes.Pooling.Accounts;
+using Coordination.Recipes.Pooling.Claiming;
+using Coordination.Recipes.Pooling.Records;
 
 namespace Coordination.Tests.Recipes.Pooling;
 
@@ -51,5 +54,34 @@ public sealed class HostEndTests : PoolFixture
         PassSeconds(5);
 
         Assert.NotNull(World.Finish(Pool.TakeOverAsync(_left.Id)));
+    }
+
+    [Fact]
+    public void The_slice_ends_with_a_host_that_the_book_once_lacked()
+    {
+        CoordinationClient client = World.Connect();
+        var book = new PoolBook(new PoolPaths(Path));
+        var follower = new PoolFollower(client, book, wake: static () => { }, CancellationToken.None);
+        var reaper = new KeptReaper(client);
+        ZPath offer = book.Paths.Offer("h");
+        Look();
+        book.Take(offer, znode: null); // As if its events were left out for lack of a right.
+        Look();
+        follower.Distrust(offer);
+        Look();
+        ZPath slice = Assert.Single(book.Kept).Path;
+
+        World.Finish(_machine.DisposeAsync());
+        Look();
+
+        Assert.Null(World.Finish(client.ExistsAsync(slice)));
+        World.Finish(follower.DisposeAsync());
+
+        void Look()
+        {
+            PassSeconds(2);
+            Assert.True(World.Finish(follower.CatchUpAsync()));
+            World.Finish(reaper.ReapAsync(book, follower, CancellationToken.None));
+        }
     }
 }

@@ -37,8 +37,8 @@ public sealed class TcpBalancerTests : IDisposable
     [Fact]
     public async Task A_client_whose_server_has_vanished_gets_another_one()
     {
-        _a.Dispose();
-        await using TcpBalancer balancer = await StartAsync(new TcpBalancerOptions { Check = null });
+        var options = new TcpBalancerOptions { Check = null, Servers = { Refusing() } };
+        await using TcpBalancer balancer = await StartAsync(options, _b);
 
         using Socket first = await balancer.ConnectAsync();
         using Socket firstServed = await _b.AcceptAsync();
@@ -51,9 +51,8 @@ public sealed class TcpBalancerTests : IDisposable
     [Fact]
     public async Task A_client_is_reset_if_no_server_takes_it()
     {
-        _a.Dispose();
-        _b.Dispose();
-        await using TcpBalancer balancer = await StartAsync(new TcpBalancerOptions { Check = null });
+        var options = new TcpBalancerOptions { Check = null, Servers = { Refusing(), Refusing() } };
+        await using TcpBalancer balancer = await StartAsync(options, []);
 
         await balancer.IsResetAsync();
 
@@ -65,12 +64,13 @@ public sealed class TcpBalancerTests : IDisposable
     [Fact]
     public async Task By_default_a_server_is_up_if_its_port_takes_connections()
     {
-        _a.Dispose();
+        RealServer refusing = Refusing();
+        var clock = new FakeTimeProvider(); // No check is late.
 
-        var options = new TcpBalancerOptions { TimeProvider = new FakeTimeProvider() }; // No check is late.
-        await using TcpBalancer balancer = await StartAsync(options);
+        var options = new TcpBalancerOptions { TimeProvider = clock, Servers = { refusing } };
+        await using TcpBalancer balancer = await StartAsync(options, _b);
 
-        RealServerStatus down = balancer.View.Servers.Single(server => server.Server == _a.Address);
+        RealServerStatus down = balancer.View.Servers.Single(server => server.Server == refusing);
         Assert.False(down.IsUp);
         Assert.NotNull(down.Reason);
         Assert.True(balancer.View.Servers.Single(server => server.Server == _b.Address).IsUp);
@@ -234,10 +234,13 @@ public sealed class TcpBalancerTests : IDisposable
     [Fact]
     public async Task The_sorry_server_gets_a_client_that_three_servers_have_refused()
     {
-        HeldServer[] gone = [new(), new(), new()];
-        var options = new TcpBalancerOptions { Check = null, SorryServer = _b.Address };
-        await using TcpBalancer balancer = await StartAsync(options, gone);
-        Array.ForEach(gone, static server => server.Dispose());
+        var options = new TcpBalancerOptions
+        {
+            Check = null,
+            Servers = { Refusing(), Refusing(), Refusing() },
+            SorryServer = _b.Address,
+        };
+        await using TcpBalancer balancer = await StartAsync(options, []);
 
         using Socket client = await balancer.ConnectAsync();
         Task<Socket> accepting = _b.AcceptAsync();
@@ -248,6 +251,9 @@ public sealed class TcpBalancerTests : IDisposable
 
         Assert.Equal("sorry", await answer);
     }
+
+    // Not the port of a closed listener: the next listener of another test could get it.
+    private static RealServer Refusing() => new("127.0.0.1", FreePorts.Draw(1)[0]);
 
     private ValueTask<TcpBalancer> StartAsync(TcpBalancerOptions options) => StartAsync(options, _a, _b);
 

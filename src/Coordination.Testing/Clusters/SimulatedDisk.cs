@@ -38,7 +38,10 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
 
     public IReadOnlyDictionary<string, SimulatedFile> Files => _files;
 
-    public long FreeBytes { get => _isFull ? 0 : field; set; } = long.MaxValue;
+    public long FreeBytes { get => _isFull ? FreeBytesWhenFull : field; set; } = long.MaxValue;
+
+    /// <summary>The room that a full disk reports. A real one may have some, but too little for a file.</summary>
+    public long FreeBytesWhenFull { get; set; }
 
     public string Locate(string name) => $"disk:{name}";
 

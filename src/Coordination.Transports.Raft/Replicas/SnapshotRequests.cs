@@ -1,12 +1,10 @@
-using Coordination.Transports.Raft.Storage;
-
 namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
 /// Asks for a new snapshot when a member needs one, and the log continues none on the disk. Only the thread of the
 /// <see cref="SnapshotSender"/> uses this class.
 /// </summary>
-internal sealed class SnapshotRequests(SnapshotFiles files, ReplicaParts parts, TimeProvider time)
+internal sealed class SnapshotRequests(ReplicaParts parts, TimeProvider time)
 {
     private const int MostDoublings = 5;
 
@@ -20,7 +18,6 @@ internal sealed class SnapshotRequests(SnapshotFiles files, ReplicaParts parts, 
     private int _count;
     private long _requestedAt;
     private long _logStart;
-    private long _freeBytes; // At the last request.
     private long? _zxidBefore; // Of the newest snapshot at the last request; null after a transfer.
 
     /// <summary>Whether the snapshot of the last request has been written, and was not sent.</summary>
@@ -43,7 +40,7 @@ internal sealed class SnapshotRequests(SnapshotFiles files, ReplicaParts parts, 
     {
         if (logStart != _logStart && !parts.Taker.HasMissed)
             (_logStart, _count) = (logStart, 0);
-        if (parts.Taker is { LacksDisk: true, IsTaking: false } && files.FreeBytes / 2 > _freeBytes)
+        if (parts.Taker is { IsTaking: false, HasRoomAgain: true })
             _count = 0;
         return time.GetElapsedTime(_requestedAt) >= PresentPause;
     }
@@ -51,7 +48,7 @@ internal sealed class SnapshotRequests(SnapshotFiles files, ReplicaParts parts, 
     /// <summary>Asks at once.</summary>
     public void Request()
     {
-        (_requestedAt, _zxidBefore, _freeBytes) = (time.GetTimestamp(), parts.Taker.LastZxid, files.FreeBytes);
+        (_requestedAt, _zxidBefore) = (time.GetTimestamp(), parts.Taker.LastZxid);
         _count = Math.Min(_count + 1, MostDoublings);
         parts.Applier.Post(ApplierMessage.TakeSnapshot.Instance);
     }

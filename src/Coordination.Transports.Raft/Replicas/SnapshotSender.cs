@@ -37,7 +37,7 @@ internal sealed partial class SnapshotSender(
     private readonly Dictionary<byte, OutgoingSnapshot> _sendings = [];
     private readonly PartSizes _sizes = new(time);
     private readonly InterruptedSnapshots _interrupted = new(time);
-    private readonly SnapshotRequests _requests = new(files, parts, time);
+    private readonly SnapshotRequests _requests = new(parts, time);
 
     // The number of transfers to a replica that took too long. Each of them doubles the patience for the next one.
     // Otherwise a replica with a slow connection or a slow disk would begin again for ever.

@@ -1,5 +1,4 @@
 using Coordination.Transports.Raft.Storage;
-using Coordination.Tree.Snapshots;
 using Coordination.Work;
 using Microsoft.Extensions.Logging;
 
@@ -19,17 +18,21 @@ internal sealed partial class SnapshotTaker(
     ILogger logger,
     IWorkScheduler scheduler,
     Action<Exception> fail)
-    : Actor<(SnapshotHeader Header, TreeImage Image, double Growth)>(scheduler, fail)
+    : Actor<DueSnapshot>(scheduler, fail)
 {
     // Without a snapshot, the log grows in memory and on the disk. The replica fails if that growth reaches this number
     // of due snapshots. Attempts for another member do not make the log longer.
     private const int MostMissed = 8;
+
+    // The free room of a disk changes all the time. A gain counts if it is above the snapshot's size divided by this.
+    private const int LeastGainDivisor = 8;
 
     private readonly SnapshotPace _pace = new(time);
     private volatile bool _isTaking;
     private volatile bool _hasMissed;
     private volatile bool _lacksDisk;
     private long _lastZxid;
+    private long _tooFewBytes = long.MaxValue; // The most free room that is not worth another attempt.
     private double _missed;
     private int _chunks;
 
@@ -48,6 +51,9 @@ internal sealed partial class SnapshotTaker(
     /// <summary>Whether the last snapshot has lacked room or a file handle.</summary>
     public bool LacksDisk => _lacksDisk;
 
+    /// <summary>Whether the last snapshot has lacked room, and the disk has gained enough since then.</summary>
+    public bool HasRoomAgain => LacksDisk && files.FreeBytes > Volatile.Read(ref _tooFewBytes);
+
     /// <inheritdoc cref="SnapshotPace.IsInLull"/>
     public bool IsInLull
     {
@@ -63,34 +69,33 @@ internal sealed partial class SnapshotTaker(
     }
 
     /// <summary>Starts to write a snapshot.</summary>
-    /// <param name="header">Its header.</param>
-    /// <param name="image">The tree.</param>
-    /// <param name="growth">How far the log has grown since the last attempt: from 0, to 1 if this one is due.</param>
-    public void Take(SnapshotHeader header, TreeImage image, double growth)
+    public void Take(in DueSnapshot due)
     {
         _isTaking = true;
         _pace.IsHurried = false;
-        Post((header, image, growth));
+        Post(due);
     }
 
     /// <summary>Writes the present snapshot without pauses.</summary>
     public void Hurry() => _pace.IsHurried = true;
 
-    protected override void On(List<(SnapshotHeader Header, TreeImage Image, double Growth)> messages)
+    protected override void On(List<DueSnapshot> messages)
     {
-        foreach ((SnapshotHeader header, TreeImage image, double growth) in messages)
+        foreach (DueSnapshot due in messages)
         {
             bool isWritten = false;
             long bytes = 0;
             try
             {
-                isWritten = TryWrite(header, image, out bytes);
+                isWritten = TryWrite(due, out bytes);
                 (_missed, _hasMissed, _lacksDisk) = (0, false, false);
             }
             catch (Exception error) when (error is OutOfMemoryException
                 or StorageException { Fault: StorageFault.Full } or StorageException { LacksHandles: true })
             {
-                (_missed, _hasMissed, _lacksDisk) = (_missed + growth, true, error is StorageException);
+                bool isFull = error is StorageException { Fault: StorageFault.Full };
+                Volatile.Write(ref _tooFewBytes, isFull ? MeasureTooFewBytes(due.Bytes) : long.MaxValue);
+                (_missed, _hasMissed, _lacksDisk) = (_missed + due.Growth, true, error is StorageException);
                 if (_missed >= MostMissed)
                     throw;
                 Log.Missed(logger, error.Message); // The log has reserved its room, and continues.
@@ -99,21 +104,28 @@ internal sealed partial class SnapshotTaker(
             _isTaking = false;
             if (!isWritten)
                 continue;
-            LastZxid = image.Zxid.Value;
-            written(header, bytes); // Last, because it may start the next snapshot at once.
+            LastZxid = due.Image.Zxid.Value;
+            written(due.Header, bytes); // Last, because it may start the next snapshot at once.
         }
     }
 
-    private bool TryWrite(SnapshotHeader header, TreeImage image, out long bytes)
+    private bool TryWrite(in DueSnapshot due, out long bytes)
     {
-        using SnapshotFileWriter file = files.Create(header.Position);
-        file.Write(header.ToBytes());
+        using SnapshotFileWriter file = files.Create(due.Header.Position);
+        file.Write(due.Header.ToBytes());
         _pace.Begin();
-        bool isWhole = file.TryWrite(image, IsOverAfterRest);
+        bool isWhole = file.TryWrite(due.Image, IsOverAfterRest);
         if (isWhole)
             file.Commit();
         bytes = file.Length;
         return isWhole;
+    }
+
+    // The unfinished file is deleted by now. The present room was too little, even if the estimate says otherwise.
+    private long MeasureTooFewBytes(long snapshotBytes)
+    {
+        long gain = snapshotBytes / LeastGainDivisor;
+        return Math.Max(snapshotBytes, Math.Min(files.FreeBytes, long.MaxValue - gain) + gain);
     }
 
     private bool IsOverAfterRest()

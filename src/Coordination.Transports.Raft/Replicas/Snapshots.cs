@@ -50,6 +50,8 @@ internal sealed class Snapshots(
     /// <summary>The members at this entry.</summary>
     public Membership Members => _members;
 
+    private long EstimatedBytes => SnapshotPolicy.SizeOf(ensemble.ZnodeCount, ensemble.ContentBytes);
+
     // Of the log since the last attempt, as a multiple of the limit.
     private double Growth => Math.Max((double)_entries / _limits.Entries, (double)_bytes / _limits.Bytes);
 
@@ -108,7 +110,7 @@ internal sealed class Snapshots(
     // If no snapshot can be written, only these entries let a member catch up. The majority may need that member.
     private void TrimLog(long index)
     {
-        long bytes = SnapshotPolicy.SizeOf(ensemble.ZnodeCount, ensemble.ContentBytes);
+        long bytes = EstimatedBytes;
         if (!parts.Taker.LacksDisk && files.FreeBytes >= bytes)
             parts.Core.Post(new CoreMessage(new RaftInput.SnapshotReady(index, bytes)));
         else
@@ -140,7 +142,8 @@ internal sealed class Snapshots(
         (_entries, _bytes, _share) = (0, 0, Draw(random));
         LogPosition end = PlantedBugs.IsOn(PlantedBugs.SnapshotSaysLess)
             ? Applied with { Index = Applied.Index - 1 } : Applied;
-        parts.Taker.Take(SnapshotHeader.For(end, _members, files.Cluster), ensemble.Capture(), growth);
+        SnapshotHeader header = SnapshotHeader.For(end, _members, files.Cluster);
+        parts.Taker.Take(new DueSnapshot(header, ensemble.Capture(), EstimatedBytes, growth));
     }
 
     private static double Draw(Random random) => 0.75 + random.NextDouble() / 2;

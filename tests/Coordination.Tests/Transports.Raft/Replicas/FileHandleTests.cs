@@ -71,7 +71,7 @@ public sealed class FileHandleTests
         ReplicaUnderTest[] worlds = await CatchUpAsync(
             simulation, bytes: 900_000, static worlds => worlds[2].Disk.LacksHandles |= IsReceiving(worlds[2]));
 
-        Assert.Equal(2, Count(worlds, EventIds.ReceivingStopped)); // The second attempt comes after 2 s.
+        Assert.Equal(2, Count(worlds, EventIds.ReceivingStopped)); // The second attempt comes after 4 s.
         Assert.Equal(1, Count(worlds, EventIds.SnapshotReceived));
     });
 

@@ -111,26 +111,36 @@ public sealed class LogTrimmingTests
         await world.StopAllAsync();
     });
 
-    [Fact]
-    public Task A_leader_writes_the_snapshot_of_a_member_as_soon_as_it_has_room_again() =>
+    /// <summary>The room is given in values of znodes. The snapshot has 160 of them.</summary>
+    [Theory, InlineData(0, 1_000_000), InlineData(150, 200), InlineData(200, 250)]
+    public Task A_leader_writes_the_snapshot_of_a_member_as_soon_as_it_has_room_again(int before, int after) =>
         Simulation.RunAsync(1, async simulation =>
     {
-        MemberWorld world = await StartAsync(simulation);
-        (byte leader, byte absent) = (world.Leader, (byte)(world.Leader % 3 + 1));
-        await world.StopAsync(absent);
-        await CreateAsync(world, 3 * WritesPerTrim);
-        Fill(world.DiskOf(leader));
-        world.Start(absent, 1, 2, 3);
-        await world.PassAsync(1_000);
-        await world.StopAsync((byte)(absent % 3 + 1));
-        await world.PassAsync(90_000);
-        Assert.False(world.HasGotSnapshot(absent));
+        (MemberWorld world, byte absent, SimulatedDisk disk) = await StartWithFullLeaderAsync(simulation, before);
 
-        world.DiskOf(leader).Spare();
+        disk.FreeBytes = after * DataBytes;
+        disk.Spare();
         await world.PassAsync(5_000);
 
         Assert.True(world.HasGotSnapshot(absent));
         await world.StopAllAsync();
+    });
+
+    [Theory, InlineData(0, 100), InlineData(200, 205)]
+    public Task A_little_more_room_brings_no_earlier_attempt(int before, int after) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, _, SimulatedDisk disk) = await StartWithFullLeaderAsync(simulation, before);
+        int attempts = CountMissed();
+
+        disk.FreeBytesWhenFull = after * DataBytes;
+        await world.PassAsync(5_000);
+
+        Assert.NotEqual(0, attempts);
+        Assert.Equal(attempts, CountMissed());
+        await world.StopAllAsync();
+
+        int CountMissed() => world.LogOf(world.Leader).Lines.Count(line => line.Id == EventIds.NoRoomForSnapshot);
     });
 
     [Theory, InlineData(0, 4), InlineData(5, 20), InlineData(100, 60)]
@@ -244,6 +254,24 @@ public sealed class LogTrimmingTests
         await world.StartThreeAsync();
         await CreateAsync(world, 5 * WritesPerTrim);
         return world;
+    }
+
+    /// <summary>A member needs a snapshot, and no other voter can take over. The pauses have grown long.</summary>
+    private static async Task<(MemberWorld World, byte Absent, SimulatedDisk Disk)> StartWithFullLeaderAsync(
+        Simulation simulation, int freeValues)
+    {
+        MemberWorld world = await StartAsync(simulation);
+        (SimulatedDisk disk, byte absent) = (world.DiskOf(world.Leader), (byte)(world.Leader % 3 + 1));
+        await world.StopAsync(absent);
+        await CreateAsync(world, 3 * WritesPerTrim);
+        disk.FreeBytesWhenFull = freeValues * DataBytes;
+        Fill(disk);
+        world.Start(absent, 1, 2, 3);
+        await world.PassAsync(1_000);
+        await world.StopAsync((byte)(absent % 3 + 1));
+        await world.PassAsync(90_000);
+        Assert.False(world.HasGotSnapshot(absent));
+        return (world, absent, disk);
     }
 
     private static async Task CreateAsync(MemberWorld world, int count)

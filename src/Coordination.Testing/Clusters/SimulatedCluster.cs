@@ -34,6 +34,8 @@ internal sealed class SimulatedCluster : IServers
         (Simulation, Faults, Mix, Ordered, Configure) = (simulation, faults, mix, ordered, configure);
         SeededRandom random = simulation.Random.Fork("cluster");
         SegmentBytes = 4096 * random.Next(2, 17);
+        if (mix.ShortagesPerMinute > 0)
+            SegmentBytes <<= 2 * random.Next(3); // A shortage ends a replica that needs a new segment.
         Snapshots = new SnapshotPolicy(Entries: random.Next(10, 300), EntriesKept: random.Next(50))
         {
             EntriesPerDigest = random.Next(16, 65),

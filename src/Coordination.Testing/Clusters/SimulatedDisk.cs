@@ -154,8 +154,20 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
         return null;
     }
 
-    /// <summary>Removes the planned fault. There is free space again, and files can be written.</summary>
-    public void Spare() => (Plan, _isFull, _isReadOnly) = (default, false, false);
+    /// <summary>Removes the planned fault, and ends every shortage. Files can be written again.</summary>
+    public void Spare() =>
+        (Plan, _isFull, _isReadOnly, LacksHandles, SnapshotsLackMemory) = (default, false, false, false, false);
+
+    /// <summary>Begins or ends a shortage.</summary>
+    public void Lack(Shortage shortage, bool isLacking)
+    {
+        if (shortage == Shortage.Room)
+            _isFull = isLacking;
+        else if (shortage == Shortage.Handles)
+            LacksHandles = isLacking;
+        else
+            SnapshotsLackMemory = isLacking;
+    }
 
     /// <summary>
     /// Refuses every change until <see cref="Spare"/>, as a file system that is mounted read-only does.

@@ -315,7 +315,7 @@ internal sealed class SimulatedReplica : ITransport
     private void OnFailed(Exception? failure)
     {
         if (failure is ProcessStoppedException or StorageException { Fault: StorageFault.Failed or StorageFault.Full }
-            || (IsGivenUp && failure is StorageException))
+            || (IsGivenUp && failure is StorageException) || failure is InsufficientMemoryException)
             Process.Crash();
         else
             _cluster.Simulation.Fail($"{Process} has failed: {failure}");

@@ -39,6 +39,7 @@ internal sealed class FaultDriver(
         {
             Schedule(random, faults.PartitionsPerMinute, () => Partition(replica));
             Schedule(random, faults.CrashesPerMinute, replica.FailSoon);
+            Schedule(random, faults.ShortagesPerMinute, () => Deprive(replica.Disk));
         }
 
         if (transport is null)
@@ -133,6 +134,17 @@ internal sealed class FaultDriver(
         Journal.Draw(process, FaultKind.PartitionReplica, time);
         replica.CutOffAtRandom();
         new DelayedWork(Clock, replica.Heal).Start(time);
+    }
+
+    // The next process of the replica lacks nothing.
+    private void Deprive(SimulatedDisk disk)
+    {
+        Shortage[] all = Enum.GetValues<Shortage>();
+        Shortage shortage = all[random.Next(all.Length)];
+        TimeSpan time = random.NextTime(TimeSpan.Zero, Minute);
+        process.Log($"lacks {shortage} for {time.TotalSeconds:0.###} s");
+        disk.Lack(shortage, isLacking: true);
+        new DelayedWork(Clock, () => disk.Lack(shortage, isLacking: false)).Start(time);
     }
 
     // One half outlasts the session, if faults may be that long.

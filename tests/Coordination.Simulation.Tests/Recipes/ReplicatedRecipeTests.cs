@@ -74,6 +74,10 @@ public sealed class ReplicatedRecipeTests
         "Clients above stray messages", 4, World.RunAboveStrayMessagesAsync, World.Options, quickSeeds: 1);
 
     [Fact]
+    public Task Clients_keep_every_promise_although_replicas_meet_shortages() => Sweep.RunAsync(
+        "Clients above shortages", 10, World.RunAboveShortagesAsync, World.Options, quickSeeds: 1);
+
+    [Fact]
     public Task Clients_keep_every_promise_although_disks_misdirect_writes() => Sweep.RunAsync(
         "Clients above misdirected writes", 4, World.RunAboveMisdirectedWritesAsync, World.Options, quickSeeds: 1);
 }

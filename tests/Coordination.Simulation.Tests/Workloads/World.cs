@@ -96,6 +96,18 @@ internal static class World
         simulation, log: null, replicas: 3,
         worsen: faults => (faults.MisdirectsWrites, faults.ReplacementsPerMinute) = (true, 20));
 
+    /// <summary>The same above three replicas that often lack room on their disks, file handles or memory.</summary>
+    public static Task RunAboveShortagesAsync(Testing.Simulation simulation)
+    {
+        return RunAsync(simulation, log: null, replicas: 3, worsen: Worsen);
+
+        void Worsen(Faults faults)
+        {
+            faults.ShortagesPerMinute = 2;
+            faults.TrimsLogs = simulation.Random.Fork("trimming in shortages").Chance(0.7);
+        }
+    }
+
     /// <summary>The same, and some connections reach the ensemble by ZooKeeper's plain handshake.</summary>
     public static Task RunWithPlainHandshakesAsync(Testing.Simulation simulation) =>
         RunAsync(simulation, log: null, hasPlainHandshakes: true);

@@ -1,0 +1,14 @@
+namespace Coordination.Testing;
+
+/// <summary>What a replica can lack for a while. It is meant to go on, unless its log needs a new segment.</summary>
+internal enum Shortage
+{
+    /// <summary>No file can grow.</summary>
+    Room,
+
+    /// <summary>No file or directory can be opened.</summary>
+    Handles,
+
+    /// <summary>The heap has no room for the writing of a snapshot.</summary>
+    Memory,
+}

@@ -22,6 +22,9 @@ internal sealed class PeerProgress(byte id, long next)
     /// <summary>Whether the member has answered since the leader last counted its quorum.</summary>
     public bool IsActive { get; set; } = true;
 
+    /// <summary>Whether it was active at that count. Right after a count, no member has answered yet.</summary>
+    public bool WasActive { get; set; } = true;
+
     /// <summary>Whether a probe is unanswered. Then nothing is sent before an answer or a sign of life.</summary>
     public bool IsWaiting { get; set; }
 
@@ -127,7 +130,7 @@ internal sealed class PeerProgress(byte id, long next)
         hash.Add(Id);
         hash.Add(Match);
         hash.Add(Next);
-        hash.Add(((int)State << 5) | (HasLargeProbe ? 16 : 0)
+        hash.Add(((int)State << 6) | (WasActive ? 32 : 0) | (HasLargeProbe ? 16 : 0)
             | (NeedsLog ? 8 : 0) | (IsActive ? 4 : 0) | (IsWaiting ? 2 : 0) | (MustAsk ? 1 : 0));
         hash.Add(Round);
         hash.Add(ToldCommit);

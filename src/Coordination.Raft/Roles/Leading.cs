@@ -31,7 +31,7 @@ internal static class Leading
         HangingDisk.Tick(state, leading);
         if (HangingDisk.IsOnlyOwn(state, leading))
         {
-            Transfers.StepDown(state, leading); // Before the check of the quorum forgets the active members.
+            Transfers.StepDown(state, leading);
             return;
         }
 
@@ -129,7 +129,7 @@ internal static class Leading
             leading,
             static (leading, voter) => leading.Find(voter)?.IsActive ?? true ? 1 : 0);
         foreach (PeerProgress peer in leading.Peers)
-            peer.IsActive = false;
+            (peer.WasActive, peer.IsActive) = (peer.IsActive, false);
         return hasQuorum;
     }
 }

@@ -61,7 +61,7 @@ internal static class Transfers
         foreach (PeerProgress peer in leading.Peers)
         {
             bool isBetter = best is null || RankOf(peer).CompareTo(RankOf(best)) > 0;
-            if (peer.IsActive && isBetter && state.Members.Current.IsVoter(peer.Id))
+            if ((peer.IsActive || peer.WasActive) && isBetter && state.Members.Current.IsVoter(peer.Id))
                 best = peer;
         }
 
@@ -69,6 +69,6 @@ internal static class Transfers
     }
 
     // A member whose connection has just closed still counts as active, and may have the whole log.
-    private static (bool Follows, long Match) RankOf(PeerProgress peer) =>
-        (peer.State == ProgressState.Replicate, peer.Match);
+    private static (bool Follows, long Match, bool IsActive) RankOf(PeerProgress peer) =>
+        (peer.State == ProgressState.Replicate, peer.Match, peer.IsActive);
 }

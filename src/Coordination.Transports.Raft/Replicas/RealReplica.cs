@@ -1,4 +1,5 @@
 using Coordination.Ensemble.Internal;
+using Coordination.Transports.Raft.Internal;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
@@ -11,6 +12,7 @@ internal static class RealReplica
     /// <summary>Starts a replica. Without a cluster, it serves clients when this returns.</summary>
     public static RunningReplica Start(RaftReplicaOptions options)
     {
+        LateAssemblies.Load();
         MemoryShares memory = MemoryShares.OfProcess;
         memory.Limit(options);
         var storage = new StorageOptions

@@ -1,6 +1,6 @@
 namespace Coordination.Testing;
 
-/// <summary>What a replica can lack for a while. It is meant to go on, unless its log needs a new segment.</summary>
+/// <summary>What a replica can lack for a while. If that ends it, it is started again as after a crash.</summary>
 internal enum Shortage
 {
     /// <summary>No file can grow.</summary>

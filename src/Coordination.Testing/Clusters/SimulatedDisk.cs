@@ -27,6 +27,9 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
     /// <summary>Whether no file or directory can be opened, because the process has used up its file handles.</summary>
     public bool LacksHandles { get; set; }
 
+    /// <summary>With this many <see cref="OpenFiles"/>, the process has no free handle.</summary>
+    public int MostOpenFiles { get; set; } = int.MaxValue;
+
     /// <summary>Whether the writes of snapshots fail as if the heap were full.</summary>
     public bool SnapshotsLackMemory { get; set; }
 
@@ -258,7 +261,7 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
 
     private void RequireHandle(string name)
     {
-        if (LacksHandles)
+        if (LacksHandles || OpenFiles >= MostOpenFiles)
             throw new StorageException(StorageFault.Failed, $"{Locate(name)} got no handle.") { LacksHandles = true };
     }
 

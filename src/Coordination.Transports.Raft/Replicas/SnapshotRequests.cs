@@ -8,9 +8,6 @@ internal sealed class SnapshotRequests(ReplicaParts parts, TimeProvider time)
 {
     private const int MostDoublings = 5;
 
-    // A shortage may pass. After this many vain requests, another voter gets its chance.
-    private const int RequestsBeforeHandOver = 2;
-
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
 
     // The requests since the last transfer began. Each doubles the pause before the next one. They are counted anew if
@@ -23,11 +20,9 @@ internal sealed class SnapshotRequests(ReplicaParts parts, TimeProvider time)
     /// <summary>Whether the snapshot of the last request has been written, and was not sent.</summary>
     public bool IsLastOutdated => IsAwaited && _zxidBefore < parts.Taker.LastZxid;
 
-    /// <summary>Whether the last snapshots could not be written.</summary>
-    public bool AreInVain =>
-        IsAwaited && _count >= RequestsBeforeHandOver && parts.Taker is { HasMissed: true, IsTaking: false };
-
-    private TimeSpan PresentPause => Pause * (1 << _count);
+    // An attempt without room fills the disk for a moment. Handles and memory come back without a sign.
+    private TimeSpan PresentPause =>
+        Pause * (1 << (parts.Taker.Shortage is SnapshotShortage.Handles or SnapshotShortage.Memory ? 1 : _count));
 
     // A waiting member causes the next request as soon as it is due. After a longer time, the last one tells nothing.
     private bool IsAwaited => _zxidBefore is not null && time.GetElapsedTime(_requestedAt) < 2 * PresentPause;

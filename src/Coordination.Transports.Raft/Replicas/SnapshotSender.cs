@@ -38,6 +38,7 @@ internal sealed partial class SnapshotSender(
     private readonly PartSizes _sizes = new(time);
     private readonly InterruptedSnapshots _interrupted = new(time);
     private readonly SnapshotRequests _requests = new(parts, time);
+    private readonly SnapshotHandOver _handOver = new(time);
 
     // The number of transfers to a replica that took too long. Each of them doubles the patience for the next one.
     // Otherwise a replica with a slow connection or a slow disk would begin again for ever.
@@ -137,6 +138,7 @@ internal sealed partial class SnapshotSender(
         }
 
         _requests.OnTransfer();
+        _handOver.OnTransfer();
         _sendings.Add(peer, sending);
         _sizes.OnBegun(peer, sending);
         Continue(peer, sending, 0);
@@ -161,13 +163,14 @@ internal sealed partial class SnapshotSender(
             OutgoingSnapshot? newest = files.List()
                 .Where(position => position.Index >= logStart && position.Index <= commit)
                 .Select(position => TryOpen(peer, term, position)).FirstOrDefault(found => found is not null);
-            if (newest is null && _requests.IsDue(logStart))
-                RequestFor(peer); // One was missed, or the log begins after it. Without writes none becomes due.
+            if (newest is null)
+                RequestFor(peer, logStart);
             return newest;
         }
         catch (StorageException error) when (error.LacksHandles)
         {
             CountFailure(peer, null, "this replica has no free file handle");
+            HandOverIfDue();
             return null;
         }
     }
@@ -281,13 +284,24 @@ internal sealed partial class SnapshotSender(
             _requests.Request();
     }
 
-    private void RequestFor(byte peer)
+    // The last snapshot was missed, or the log begins after it. Without writes none becomes due.
+    private void RequestFor(byte peer, long logStart)
     {
-        if (_requests.AreInVain)
-            parts.Core.Post(new CoreMessage(new RaftInput.TransferLeadership(0)));
-        else if (_requests.IsLastOutdated)
+        if (parts.Taker.HasMissed)
+            HandOverIfDue();
+        if (!_requests.IsDue(logStart))
+            return;
+        if (_requests.IsLastOutdated)
             CountFailure(peer, null, "writes have outdated the new snapshot before it could be sent");
         _requests.Request();
+    }
+
+    // An attempt that is under way may still succeed.
+    private void HandOverIfDue()
+    {
+        _handOver.OnShortage();
+        if (!parts.Taker.IsTaking && _handOver.TryBegin())
+            parts.Core.Post(new CoreMessage(new RaftInput.TransferLeadership(0)));
     }
 
     private void Send(byte peer, OutgoingSnapshot sending, long offset)

@@ -29,10 +29,9 @@ internal sealed partial class SnapshotTaker(
 
     private readonly SnapshotPace _pace = new(time);
     private volatile bool _isTaking;
-    private volatile bool _hasMissed;
-    private volatile bool _lacksDisk;
+    private volatile SnapshotShortage _shortage;
     private long _lastZxid;
-    private long _tooFewBytes = long.MaxValue; // The most free room that is not worth another attempt.
+    private long _tooFewBytes; // The most free room that is not worth another attempt.
     private double _missed;
     private int _chunks;
 
@@ -45,14 +44,17 @@ internal sealed partial class SnapshotTaker(
     /// <summary>Whether the present snapshot, or else the last one, was told to hurry.</summary>
     public bool IsHurried => _pace.IsHurried;
 
-    /// <summary>Whether the last snapshot has lacked room, a file handle or memory.</summary>
-    public bool HasMissed => _hasMissed;
+    /// <summary>What the last snapshot has lacked.</summary>
+    public SnapshotShortage Shortage => _shortage;
+
+    /// <summary>Whether the last snapshot has lacked anything.</summary>
+    public bool HasMissed => _shortage != SnapshotShortage.None;
 
     /// <summary>Whether the last snapshot has lacked room or a file handle.</summary>
-    public bool LacksDisk => _lacksDisk;
+    public bool LacksDisk => _shortage is SnapshotShortage.Room or SnapshotShortage.Handles;
 
     /// <summary>Whether the last snapshot has lacked room, and the disk has gained enough since then.</summary>
-    public bool HasRoomAgain => LacksDisk && files.FreeBytes > Volatile.Read(ref _tooFewBytes);
+    public bool HasRoomAgain => _shortage == SnapshotShortage.Room && files.FreeBytes > Volatile.Read(ref _tooFewBytes);
 
     /// <inheritdoc cref="SnapshotPace.IsInLull"/>
     public bool IsInLull
@@ -79,6 +81,9 @@ internal sealed partial class SnapshotTaker(
     /// <summary>Writes the present snapshot without pauses.</summary>
     public void Hurry() => _pace.IsHurried = true;
 
+    /// <summary>Notes that a snapshot from the leader has replaced the log. Earlier misses count no more.</summary>
+    public void OnInstalled() => _shortage = SnapshotShortage.None;
+
     protected override void On(List<DueSnapshot> messages)
     {
         foreach (DueSnapshot due in messages)
@@ -88,17 +93,16 @@ internal sealed partial class SnapshotTaker(
             try
             {
                 isWritten = TryWrite(due, out bytes);
-                (_missed, _hasMissed, _lacksDisk) = (0, false, false);
+                _shortage = SnapshotShortage.None;
             }
-            catch (Exception error) when (error is OutOfMemoryException
-                or StorageException { Fault: StorageFault.Full } or StorageException { LacksHandles: true })
+            catch (Exception error) when (ShortageOf(error) is var shortage and not SnapshotShortage.None)
             {
-                bool isFull = error is StorageException { Fault: StorageFault.Full };
-                Volatile.Write(ref _tooFewBytes, isFull ? MeasureTooFewBytes(due.Bytes) : long.MaxValue);
-                (_missed, _hasMissed, _lacksDisk) = (_missed + due.Growth, true, error is StorageException);
+                if (shortage == SnapshotShortage.Room)
+                    Volatile.Write(ref _tooFewBytes, MeasureTooFewBytes(due.Bytes));
+                (_missed, _shortage) = ((HasMissed ? _missed : 0) + due.Growth, shortage);
                 if (_missed >= MostMissed)
                     throw;
-                Log.Missed(logger, error.Message); // The log has reserved its room, and continues.
+                Log.Missed(logger, error.Message);
             }
 
             _isTaking = false;
@@ -108,6 +112,14 @@ internal sealed partial class SnapshotTaker(
             written(due.Header, bytes); // Last, because it may start the next snapshot at once.
         }
     }
+
+    private static SnapshotShortage ShortageOf(Exception error) => error switch
+    {
+        StorageException { Fault: StorageFault.Full } => SnapshotShortage.Room,
+        StorageException { LacksHandles: true } => SnapshotShortage.Handles,
+        OutOfMemoryException => SnapshotShortage.Memory,
+        _ => SnapshotShortage.None,
+    };
 
     private bool TryWrite(in DueSnapshot due, out long bytes)
     {

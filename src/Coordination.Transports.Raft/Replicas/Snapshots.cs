@@ -104,6 +104,7 @@ internal sealed class Snapshots(
     {
         (Applied, _members) = (header.Position, header.Members);
         (_entries, _bytes) = (0, 0);
+        parts.Taker.OnInstalled();
         MeasureTree();
     }
 

@@ -61,6 +61,7 @@ internal sealed class SnapshotFileWriter(
         _file.Truncate(Length);
         if (!PlantedBugs.IsOn(PlantedStorageBugs.NamesUnsynced))
             Sync();
+        _file.Dispose(); // The sync of the directory needs a handle, and this may have been the last one.
         storage.Rename(unfinishedName, name);
         storage.SyncDirectory(directory);
         _isCommitted = true;

@@ -68,7 +68,7 @@ public sealed class LogTrimmingTests
     });
 
     [Fact]
-    public Task Without_memory_for_a_snapshot_the_attempts_get_rarer_although_entries_leave() =>
+    public Task Vain_attempts_without_memory_do_not_end_the_leader_although_entries_leave() =>
         Simulation.RunAsync(1, async simulation =>
     {
         MemberWorld world = await StartAsync(simulation);
@@ -81,7 +81,7 @@ public sealed class LogTrimmingTests
 
         Assert.False(world.Replicas[leader].Failed.IsCancellationRequested);
         world.DiskOf(leader).SnapshotsLackMemory = false;
-        await world.PassAsync(60_000);
+        await world.PassAsync(6_000);
         Assert.True(world.HasGotSnapshot(absent));
         await world.StopAllAsync();
     });
@@ -108,6 +108,50 @@ public sealed class LogTrimmingTests
         world.DiskOf(other).Spare();
         await world.PassAsync(150_000);
         Assert.Equal(world.Replicas[leader].Ensemble.Digest, world.Replicas[absent].Ensemble.Digest);
+        await world.StopAllAsync();
+    });
+
+    /// <summary>With a quota, the disk reports much room, and other programs change it all the time.</summary>
+    [Theory, InlineData("Room"), InlineData("Handles"), InlineData("Memory")]
+    public Task A_leader_lets_another_voter_try_after_ten_seconds_of_any_shortage(string shortage) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartAsync(simulation);
+        (SimulatedDisk disk, byte absent) = (world.DiskOf(world.Leader), (byte)(world.Leader % 3 + 1));
+        await world.StopAsync(absent);
+        await CreateAsync(world, 3 * WritesPerTrim);
+        disk.Lack(Enum.Parse<Shortage>(shortage), isLacking: true);
+
+        world.Start(absent, 1, 2, 3);
+        for (int second = 1; second <= 16; second++)
+        {
+            Assert.True(second > 10 || !world.HasGotSnapshot(absent));
+            disk.FreeBytesWhenFull += 1 << 20;
+            await world.PassAsync(1_000);
+        }
+
+        Assert.True(world.HasGotSnapshot(absent));
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task Voters_without_memory_seldom_take_turns_and_go_on_soon_after_they_have_some() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartAsync(simulation);
+        byte absent = (byte)(world.Leader % 3 + 1);
+        await world.StopAsync(absent);
+        await CreateAsync(world, 3 * WritesPerTrim);
+        SimulatedDisk[] disks = [.. new[] { world.Leader, (byte)(absent % 3 + 1) }.Select(world.DiskOf)];
+        Array.ForEach(disks, static disk => disk.SnapshotsLackMemory = true);
+
+        world.Start(absent, 1, 2, 3);
+        await world.PassAsync(170_000);
+        Array.ForEach(disks, static disk => disk.SnapshotsLackMemory = false);
+        await world.PassAsync(6_000);
+
+        Assert.InRange(world.LogOf(absent).Lines.Count(line => line.Id == EventIds.LeaderKnown), 3, 8);
+        Assert.True(world.HasGotSnapshot(absent));
         await world.StopAllAsync();
     });
 

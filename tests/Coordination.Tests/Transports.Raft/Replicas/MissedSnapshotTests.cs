@@ -55,6 +55,52 @@ public sealed class MissedSnapshotTests
     });
 
     [Fact]
+    public Task One_free_handle_is_enough() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new ReplicaUnderTest(simulation) { SegmentBytes = 1 << 20 };
+        await using RunningReplica replica = world.Start();
+        await WriteAsync(simulation, replica, 5);
+        world.Disk.MostOpenFiles = world.Disk.OpenFiles + 1;
+
+        await WriteAsync(simulation, replica, 100);
+
+        Assert.DoesNotContain(world.Log.Lines, line => line.Id == EventIds.NoRoomForSnapshot);
+        Assert.NotEmpty(world.Disk.List("snap"));
+    });
+
+    [Fact]
+    public Task Misses_count_anew_after_a_snapshot_from_the_leader() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { SegmentBytes = 1 << 20 };
+        await world.StartThreeAsync();
+        (byte leader, byte member) = (world.Leader, (byte)(world.Leader % 3 + 1));
+        await MissAsync(until: 6);
+        world.Network.Cut(leader, member);
+        world.Network.Cut(member, leader);
+        await world.PassAsync(5_000);
+        await WriteAsync(simulation, world.Replicas[leader], 200);
+        world.Network.Heal();
+        await world.PassAsync(10_000);
+        Assert.True(world.HasGotSnapshot(member));
+
+        await MissAsync(until: 12);
+
+        await world.StopAllAsync();
+
+        async Task MissAsync(int until)
+        {
+            world.DiskOf(member).SnapshotsLackMemory = true;
+            while (world.LogOf(member).Lines.Count(line => line.Id == EventIds.NoRoomForSnapshot) < until)
+            {
+                await WriteAsync(simulation, world.Replicas[leader], 1);
+                Assert.Null(world.Replicas[member].Ensemble.Failure);
+            }
+
+            world.DiskOf(member).SnapshotsLackMemory = false;
+        }
+    });
+
+    [Fact]
     public Task Without_memory_it_goes_on_too() => Simulation.RunAsync(1, async simulation =>
     {
         var world = new ReplicaUnderTest(simulation);

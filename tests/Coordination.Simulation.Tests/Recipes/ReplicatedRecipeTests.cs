@@ -78,6 +78,10 @@ public sealed class ReplicatedRecipeTests
         "Clients above shortages", 10, World.RunAboveShortagesAsync, World.Options, quickSeeds: 1);
 
     [Fact]
+    public Task A_replica_gets_its_snapshot_soon_after_the_shortages_have_ended() => Sweep.RunAsync(
+        "Snapshots after shortages", 30, ShortageWorld.RunAsync, World.Options, quickSeeds: 2);
+
+    [Fact]
     public Task Clients_keep_every_promise_although_disks_misdirect_writes() => Sweep.RunAsync(
         "Clients above misdirected writes", 4, World.RunAboveMisdirectedWritesAsync, World.Options, quickSeeds: 1);
 }

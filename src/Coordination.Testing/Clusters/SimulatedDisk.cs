@@ -1,3 +1,4 @@
+using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
 
 namespace Coordination.Testing;
@@ -162,13 +163,13 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
         (Plan, _isFull, _isReadOnly, LacksHandles, SnapshotsLackMemory) = (default, false, false, false, false);
 
     /// <summary>Begins or ends a shortage.</summary>
-    public void Lack(Shortage shortage, bool isLacking)
+    public void Lack(SnapshotShortage shortage, bool isLacking)
     {
-        if (shortage == Shortage.Room)
+        if (shortage == SnapshotShortage.Room)
             _isFull = isLacking;
-        else if (shortage == Shortage.Handles)
+        else if (shortage == SnapshotShortage.Handles)
             LacksHandles = isLacking;
-        else
+        else if (shortage == SnapshotShortage.Memory)
             SnapshotsLackMemory = isLacking;
     }
 

@@ -1,3 +1,4 @@
+using Coordination.Transports.Raft.Replicas;
 using Coordination.Work;
 
 namespace Coordination.Testing;
@@ -20,6 +21,9 @@ internal sealed class FaultDriver(
 {
     private const double PauseChance = 0.7; // Of the faults at answers; the others are partitions.
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+
+    private static readonly SnapshotShortage[] Shortages =
+        [SnapshotShortage.Room, SnapshotShortage.Handles, SnapshotShortage.Memory];
 
     private readonly SeededRandom _clockJumps = random.Fork("clock jumps");
     private bool _isStopped;
@@ -136,13 +140,12 @@ internal sealed class FaultDriver(
         new DelayedWork(Clock, replica.Heal).Start(time);
     }
 
-    // The next process of the replica lacks nothing.
+    // If that ends the replica, it starts again as after a crash, and lacks nothing.
     private void Deprive(SimulatedDisk disk)
     {
-        Shortage[] all = Enum.GetValues<Shortage>();
-        Shortage shortage = all[random.Next(all.Length)];
+        SnapshotShortage shortage = Shortages[random.Next(Shortages.Length)];
         TimeSpan time = random.NextTime(TimeSpan.Zero, Minute);
-        process.Log($"lacks {shortage} for {time.TotalSeconds:0.###} s");
+        process.Log($"lacks {shortage} for {(long)time.TotalMilliseconds} ms");
         disk.Lack(shortage, isLacking: true);
         new DelayedWork(Clock, () => disk.Lack(shortage, isLacking: false)).Start(time);
     }

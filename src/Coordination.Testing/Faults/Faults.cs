@@ -207,7 +207,9 @@ public sealed class Faults
     /// <summary>Whether replicas limit the entries in their memory, as they do with a small heap.</summary>
     internal bool TrimsLogs { get; set; }
 
-    /// <summary>Each replica meets this many a minute: see <see cref="Shortage"/>. A swarm does not vary it.</summary>
+    /// <summary>
+    /// How often each replica begins to lack room, file handles or memory for snapshots. A swarm does not vary it.
+    /// </summary>
     internal double ShortagesPerMinute { get; set; }
 
     /// <summary>Whether the damage before a replacement is a sector in the wrong place, not a flipped bit.</summary>

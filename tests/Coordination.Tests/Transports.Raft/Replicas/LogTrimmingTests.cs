@@ -120,7 +120,7 @@ public sealed class LogTrimmingTests
         (SimulatedDisk disk, byte absent) = (world.DiskOf(world.Leader), (byte)(world.Leader % 3 + 1));
         await world.StopAsync(absent);
         await CreateAsync(world, 3 * WritesPerTrim);
-        disk.Lack(Enum.Parse<Shortage>(shortage), isLacking: true);
+        disk.Lack(Enum.Parse<SnapshotShortage>(shortage), isLacking: true);
 
         world.Start(absent, 1, 2, 3);
         for (int second = 1; second <= 16; second++)

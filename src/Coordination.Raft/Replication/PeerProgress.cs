@@ -22,8 +22,11 @@ internal sealed class PeerProgress(byte id, long next)
     /// <summary>Whether the member has answered since the leader last counted its quorum.</summary>
     public bool IsActive { get; set; } = true;
 
-    /// <summary>Whether it was active at that count. Right after a count, no member has answered yet.</summary>
+    /// <summary>Whether it was active at that count.</summary>
     public bool WasActive { get; set; } = true;
+
+    /// <summary>Whether it has answered lately. Right after a count no member is active.</summary>
+    public bool IsHeard => IsActive || WasActive;
 
     /// <summary>Whether a probe is unanswered. Then nothing is sent before an answer or a sign of life.</summary>
     public bool IsWaiting { get; set; }

@@ -95,7 +95,7 @@ internal static class Replicator
         foreach (PeerProgress peer in leading.Peers)
         {
             peer.NeedsLog &= peer.Match < index;
-            bool isGone = peer.State == ProgressState.Probe && !peer.IsActive;
+            bool isGone = peer is { State: ProgressState.Probe, IsHeard: false };
             if (peer.NeedsLog && !isGone)
                 needed = Math.Min(needed, peer.Match);
         }

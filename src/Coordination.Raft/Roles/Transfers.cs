@@ -61,7 +61,7 @@ internal static class Transfers
         foreach (PeerProgress peer in leading.Peers)
         {
             bool isBetter = best is null || RankOf(peer).CompareTo(RankOf(best)) > 0;
-            if ((peer.IsActive || peer.WasActive) && isBetter && state.Members.Current.IsVoter(peer.Id))
+            if (peer.IsHeard && isBetter && state.Members.Current.IsVoter(peer.Id))
                 best = peer;
         }
 

@@ -105,6 +105,26 @@ public sealed class LeaderTests
         Assert.Equal(20_001, core.Core.State.Log.Start.Index);
     }
 
+    /// <summary>The leader counts its quorum every ten ticks. Only the second count shows a silent follower.</summary>
+    [Theory, InlineData(10, 2_000), InlineData(20, 20_000)]
+    public void The_log_is_kept_for_a_follower_until_it_has_been_silent_for_long(int ticks, long start)
+    {
+        CoreUnderTest core = CoreUnderTest.Leader(3, [.. Enumerable.Repeat(1L, 30_000)]);
+        core.Receive(2, new AppendAnswer(2, 30_002));
+        core.Step(new RaftInput.SnapshotReady(12_000));
+        core.Receive(3, new AppendRejection(2, 30_001, new(1, 1)));
+        core.Step(new RaftInput.SnapshotSent(3));
+        for (int tick = 0; tick < ticks; tick++)
+        {
+            core.Receive(2, new HeartbeatAnswer(2, 0));
+            core.Tick(1);
+        }
+
+        core.Step(new RaftInput.SnapshotReady(30_000));
+
+        Assert.Equal(start, core.Core.State.Log.Start.Index);
+    }
+
     /// <summary>The log between two snapshots grows with the tree. Here 300 MiB of it are at stake.</summary>
     [Theory]
     [InlineData(149, false)]

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace Coordination.Transports.Raft.Internal;
 
 /// <summary>
-/// The assemblies of .NET that a replica first needs long after its start: for its first client, snapshot or trimming.
+/// The assemblies of .NET that a replica first needs long after its start: for its first write, snapshot or trimming.
 /// The runtime loads each at its first use, and needs a free file handle then. Without one, ordinary code throws, and
 /// that would end the replica.
 /// </summary>

@@ -13,7 +13,7 @@ internal sealed class SnapshotHandOver(TimeProvider time)
     private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
 
     private (long First, long Last)? _refused;
-    private long? _handedOverAt;
+    private (long Term, long At)? _attempt;
 
     /// <summary>Notes that there was a snapshot to send.</summary>
     public void OnTransfer() => _refused = null;
@@ -26,13 +26,16 @@ internal sealed class SnapshotHandOver(TimeProvider time)
         _refused = _refused is var (first, last) && time.GetElapsedTime(last) < Patience ? (first, now) : (now, now);
     }
 
-    /// <summary>Returns true if it is time to hand over. It then returns false for a minute.</summary>
-    public bool TryBegin()
+    /// <summary>Returns true if it is time for the leader of this term to hand over.</summary>
+    public bool TryBegin(long term)
     {
-        if (_refused is not var (first, last) || time.GetElapsedTime(first, last) < Patience
-            || (_handedOverAt is { } before && time.GetElapsedTime(before) < Pause))
+        if (_refused is not var (first, last) || time.GetElapsedTime(first, last) < Patience)
             return false;
-        (_handedOverAt, _refused) = (time.GetTimestamp(), null);
+
+        // In the same term the last attempt has failed, so no other voter has had its turn.
+        if (_attempt is { } before && before.Term != term && time.GetElapsedTime(before.At) < Pause)
+            return false;
+        (_attempt, _refused) = ((term, time.GetTimestamp()), null);
         return true;
     }
 }

@@ -164,13 +164,13 @@ internal sealed partial class SnapshotSender(
                 .Where(position => position.Index >= logStart && position.Index <= commit)
                 .Select(position => TryOpen(peer, term, position)).FirstOrDefault(found => found is not null);
             if (newest is null)
-                RequestFor(peer, logStart);
+                RequestFor(peer, term, logStart);
             return newest;
         }
         catch (StorageException error) when (error.LacksHandles)
         {
             CountFailure(peer, null, "this replica has no free file handle");
-            HandOverIfDue();
+            HandOverIfDue(term, parts.Taker.IsTaking);
             return null;
         }
     }
@@ -285,10 +285,11 @@ internal sealed partial class SnapshotSender(
     }
 
     // The last snapshot was missed, or the log begins after it. Without writes none becomes due.
-    private void RequestFor(byte peer, long logStart)
+    private void RequestFor(byte peer, long term, long logStart)
     {
+        bool isTaking = parts.Taker.IsTaking; // First, because a snapshot may succeed between the two reads.
         if (parts.Taker.HasMissed)
-            HandOverIfDue();
+            HandOverIfDue(term, isTaking);
         if (!_requests.IsDue(logStart))
             return;
         if (_requests.IsLastOutdated)
@@ -297,10 +298,10 @@ internal sealed partial class SnapshotSender(
     }
 
     // An attempt that is under way may still succeed.
-    private void HandOverIfDue()
+    private void HandOverIfDue(long term, bool isTaking)
     {
         _handOver.OnShortage();
-        if (!parts.Taker.IsTaking && _handOver.TryBegin())
+        if (!isTaking && _handOver.TryBegin(term))
             parts.Core.Post(new CoreMessage(new RaftInput.TransferLeadership(0)));
     }
 

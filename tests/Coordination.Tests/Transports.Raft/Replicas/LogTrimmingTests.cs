@@ -75,12 +75,13 @@ public sealed class LogTrimmingTests
         (byte leader, byte absent) = (world.Leader, (byte)(world.Leader % 3 + 1));
         await world.StopAsync(absent);
         await CreateAsync(world, 3 * WritesPerTrim);
-        world.DiskOf(leader).SnapshotsLackMemory = true;
+        SimulatedDisk[] disks = [world.DiskOf(leader), world.DiskOf((byte)(absent % 3 + 1))];
+        Array.ForEach(disks, static disk => disk.SnapshotsLackMemory = true);
         world.Start(absent, 1, 2, 3);
         await WriteSteadilyAsync(world);
 
         Assert.False(world.Replicas[leader].Failed.IsCancellationRequested);
-        world.DiskOf(leader).SnapshotsLackMemory = false;
+        Array.ForEach(disks, static disk => disk.SnapshotsLackMemory = false);
         await world.PassAsync(6_000);
         Assert.True(world.HasGotSnapshot(absent));
         await world.StopAllAsync();
@@ -131,6 +132,18 @@ public sealed class LogTrimmingTests
         }
 
         Assert.True(world.HasGotSnapshot(absent));
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_hand_over_that_found_no_successor_is_tried_again_soon() => Simulation.RunAsync(1, async simulation =>
+    {
+        (MemberWorld world, byte absent, _) = await StartWithFullLeaderAsync(simulation, freeValues: 0);
+
+        world.Start((byte)(absent % 3 + 1), 1, 2, 3);
+        await world.PassAsync(15_000);
+
+        Assert.Equal(world.Replicas[world.Leader].Ensemble.Digest, world.Replicas[absent].Ensemble.Digest);
         await world.StopAllAsync();
     });
 

@@ -93,6 +93,9 @@ internal sealed class CoreState
     /// <summary>The number of ticks after which this member stands for election.</summary>
     public int Patience { get; set; }
 
+    /// <summary>The number of ticks for which this member has waited until its term and vote were durable.</summary>
+    public int TicksOfVote { get; set; }
+
     public byte Self => Config.Id;
 
     /// <summary>Whether no other vote is needed.</summary>
@@ -117,6 +120,7 @@ internal sealed class CoreState
         RaftInvariantException.Require(term > Term, "Terms never decrease.");
         Term = term;
         Vote = 0;
+        TicksOfVote = 0;
         Ballot.Clear();
         Ties.Clear();
         _promises.Clear(); // The entries of these promises may be replaced before they are written.
@@ -228,6 +232,7 @@ internal sealed class CoreState
     {
         hash.Add(Elapsed);
         hash.Add(Patience);
+        hash.Add(TicksOfVote);
         _lot.AddTo(ref hash);
         Leading?.AddTimeTo(ref hash);
     }

@@ -197,13 +197,8 @@ internal sealed class RaftCore
             case RaftInput.SnapshotSent sent when _state.Leading?.Find(sent.Peer) is { } peer:
                 Replicator.SnapshotSent(_state, peer);
                 break;
-            case RaftInput.PeerUnreachable lost when _state.Leading?.Find(lost.Peer) is { } peer:
-                Replicator.Lose(peer);
-                if (peer.Id == Successor)
-                    Transfers.GiveUp(_state, _state.Leading);
-                break;
-            case RaftInput.PeerUnreachable lost when lost.Peer == _state.Leader && lost.Peer != 0:
-                Elections.SuspectLeader(_state);
+            case RaftInput.PeerUnreachable { Peer: not 0 } lost:
+                Lose(lost.Peer);
                 break;
             case RaftInput.ChangeMembers change:
                 Changes.Begin(_state, change);
@@ -214,6 +209,20 @@ internal sealed class RaftCore
             case RaftInput.Campaign:
                 Elections.Ask(_state);
                 break;
+        }
+    }
+
+    private void Lose(byte member)
+    {
+        if (_state.Leading is not { } leading)
+        {
+            EarlyElections.OnUnreachable(_state, member);
+        }
+        else if (leading.Find(member) is { } peer)
+        {
+            Replicator.Lose(peer);
+            if (member == leading.Successor)
+                Transfers.GiveUp(_state, leading);
         }
     }
 
@@ -239,6 +248,14 @@ internal sealed class RaftCore
     }
 
     private void Receive(byte from, RaftMessage message)
+    {
+        (RaftRole role, long term) = (_state.Role, _state.Term);
+        ReceiveOfAnyTerm(from, message);
+        if (role != RaftRole.Follower && _state.Term > term)
+            EarlyElections.OnOvertaken(_state);
+    }
+
+    private void ReceiveOfAnyTerm(byte from, RaftMessage message)
     {
         // Votes have their own rules for terms, because a pre-vote must not change any state.
         if (message is VoteRequest request)

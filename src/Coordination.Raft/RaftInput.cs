@@ -64,8 +64,8 @@ internal abstract record RaftInput
     public sealed record SnapshotSent(byte Peer) : RaftInput;
 
     /// <summary>
-    /// A connection to this member was lost or refused, or messages to it were dropped. If it is the leader, an
-    /// election begins soon, as a process that dies closes its connections.
+    /// A connection to this member was lost or refused, or messages to it were dropped. If it is the leader, or the
+    /// candidate that has this member's vote, an election begins soon: a process that dies closes its connections.
     /// </summary>
     public sealed record PeerUnreachable(byte Peer) : RaftInput;
 
@@ -86,7 +86,7 @@ internal abstract record RaftInput
     /// Hands the leadership over if this member leads. Proposals wait meanwhile. If no other member takes over within
     /// an election time-out, this member continues to lead.
     /// </summary>
-    /// <param name="Target">A voter; 0 for the one with the longest log.</param>
+    /// <param name="Target">A voter; 0 for the one with the longest log, if any follows this leader.</param>
     public sealed record TransferLeadership(byte Target) : RaftInput;
 
     /// <summary>Starts an election now, if the other members agree that there is no leader.</summary>

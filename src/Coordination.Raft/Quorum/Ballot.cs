@@ -24,6 +24,9 @@ internal sealed class Ballot
 
     public bool HasAnswerOf(byte voter) => _granted.Contains(voter) || _refused.Contains(voter);
 
+    public bool HasAnswersOfQuorum(Membership members) =>
+        Majority.Of(members, this, static (ballot, voter) => ballot.HasAnswerOf(voter) ? 1 : 0) == 1;
+
     public bool IsWon(Membership members) => IsQuorum(members, _granted);
 
     /// <summary>Whether a quorum is impossible, as too many members have refused.</summary>

@@ -12,33 +12,21 @@ namespace Coordination.Raft.Roles;
 /// </summary>
 internal static class Elections
 {
-    /// <summary>
-    /// The number of ticks within which a follower stands for election after a sign that the leader is dead.
-    /// </summary>
-    private const int HintTicks = 2;
-
     public static void Tick(CoreState state)
     {
         // A vote counts only when it is durable, and a slow disk needs longer for it than an election time-out. A
         // member that began the next election meanwhile would withdraw every vote before it counts.
         if (state.Leader == 0 && !state.Writes.HasVote(state.Term, state.Vote))
+        {
+            state.TicksOfVote = Math.Min(state.TicksOfVote + 1, state.Patience);
             return;
+        }
+
         state.Elapsed++;
         if (state.Elapsed >= state.Patience)
             Ask(state);
         else if (state.Role != RaftRole.Follower)
             AskAll(state, isTransfer: false);
-    }
-
-    /// <summary>Notes that the connection to the leader was lost. Most likely the leader's process has died.</summary>
-    public static void SuspectLeader(CoreState state)
-    {
-        Following.Follow(state, state.Term, leader: 0);
-        int wait = state.Draw(HintTicks + 1);
-        state.Elapsed = 0;
-        state.Patience = wait;
-        if (wait == 0)
-            Ask(state);
     }
 
     /// <summary>Asks whether this member would be elected. A member that is the only voter need not ask.</summary>
@@ -88,10 +76,7 @@ internal static class Elections
 
     public static void On(CoreState state, byte from, VoteRequest request)
     {
-        // A member that hears a leader ignores requests for votes. Otherwise a removed member, or one that the leader
-        // cannot reach, would disturb the others (Raft paper §6).
-        bool hasLeader = state.Leader != 0 && state.Elapsed < state.Config.ElectionTicks;
-        if (hasLeader && !request.IsTransfer && !PlantedRaftBugs.IsOn(PlantedRaftBugs.DesertsLeader))
+        if (StaysWithLeader(state, from, request) && !PlantedRaftBugs.IsOn(PlantedRaftBugs.DesertsLeader))
             return;
         if (!request.IsPreVote && request.Term > state.Term)
             Following.Follow(state, request.Term, leader: 0);
@@ -102,6 +87,7 @@ internal static class Elections
         {
             state.VoteFor(from);
             state.Elapsed = 0;
+            EarlyElections.OnVoted(state);
         }
 
         state.Promise(from, new VoteAnswer(state.Term, request.Campaign, request.IsPreVote, isGranted));
@@ -125,6 +111,14 @@ internal static class Elections
         if (isAsked)
             Count(state, answer.IsPreVote ? state.PreVotes : state.Ballot, from, answer.IsGranted);
     }
+
+    /// <summary>
+    /// A member that hears a leader ignores requests for votes. Otherwise a removed member, or one that the leader
+    /// cannot reach, would disturb the others (Raft paper §6). A leader that stands for a later term has stepped down.
+    /// </summary>
+    private static bool StaysWithLeader(CoreState state, byte from, VoteRequest request) =>
+        state.Leader != 0 && state.Elapsed < state.Config.ElectionTicks && !request.IsTransfer
+        && !(from == state.Leader && request.Campaign > state.Term);
 
     /// <summary>
     /// Whether a vote has come after the election time-out, as from a member with a slow disk. This member already asks
@@ -193,8 +187,12 @@ internal static class Elections
                 Campaign(state, isTransfer: false);
             else
                 Leading.Begin(state);
+            return;
         }
-        else if (ballot.IsLost(state.Members.Current))
+
+        if (state.Role == RaftRole.Candidate && ballot.HasAnswersOfQuorum(state.Members.Current))
+            EarlyElections.OnSplit(state);
+        if (ballot.IsLost(state.Members.Current))
         {
             ballot.Clear();
             state.Role = RaftRole.Follower;

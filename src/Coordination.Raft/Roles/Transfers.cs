@@ -13,7 +13,10 @@ internal static class Transfers
     {
         if (state.Leading is not { } leading)
             return;
-        byte successor = target == 0 ? MostAdvanced(state, leading) : target;
+
+        // Writes would wait in vain for a member that does not follow. Nobody follows a new leader at first.
+        byte successor = target != 0 ? target
+            : MostAdvanced(state, leading) is { State: ProgressState.Replicate } best ? best.Id : (byte)0;
         if (leading.Find(successor) is null || !state.Members.Current.IsVoter(successor))
             return;
         leading.Successor = successor;
@@ -24,9 +27,13 @@ internal static class Transfers
     /// <summary>Asks the successor to take over as soon as it has the whole log.</summary>
     public static void Ask(CoreState state, LeaderState leading)
     {
-        if (leading.Successor == 0 || leading.IsSuccessorAsked)
+        if (leading.Successor == 0)
             return;
-        if (leading.Find(leading.Successor) is { } peer && peer.Match == state.Log.LastIndex)
+        if (!state.Members.Current.IsVoter(leading.Successor))
+        {
+            GiveUp(state, leading); // A change of the members has ended meanwhile.
+        }
+        else if (!leading.IsSuccessorAsked && leading.Find(leading.Successor)?.Match == state.Log.LastIndex)
         {
             leading.IsSuccessorAsked = true;
             state.Send(leading.Successor, new TakeOver(state.Term));
@@ -35,8 +42,11 @@ internal static class Transfers
 
     public static void Tick(CoreState state, LeaderState leading)
     {
-        if (leading.Successor != 0 && ++leading.TicksOfTransfer >= state.Config.ElectionTicks)
-            GiveUp(state, leading);
+        if (leading.Successor == 0 || ++leading.TicksOfTransfer < state.Config.ElectionTicks)
+            return;
+        if (leading.IsSuccessorAsked && leading.Find(leading.Successor) is { } peer)
+            Replicator.Lose(peer); // Its disk may hang. It is not chosen again before it answers.
+        GiveUp(state, leading);
     }
 
     /// <summary>Ends the attempt, and appends the proposals that have waited for it.</summary>
@@ -49,26 +59,27 @@ internal static class Transfers
     /// <summary>Stops leading, whether or not another member takes over.</summary>
     public static void StepDown(CoreState state, LeaderState leading)
     {
-        byte successor = MostAdvanced(state, leading);
-        if (successor != 0)
-            state.Send(successor, new TakeOver(state.Term));
+        if (MostAdvanced(state, leading) is { } successor)
+            state.Send(successor.Id, new TakeOver(state.Term));
         Following.Follow(state, state.Term, leader: 0);
     }
 
-    private static byte MostAdvanced(CoreState state, LeaderState leading)
+    /// <summary>Returns the best successor among the voters that stay; null if none has answered lately.</summary>
+    private static PeerProgress? MostAdvanced(CoreState state, LeaderState leading)
     {
         PeerProgress? best = null;
         foreach (PeerProgress peer in leading.Peers)
         {
-            bool isBetter = best is null || RankOf(peer).CompareTo(RankOf(best)) > 0;
-            if (peer.IsHeard && isBetter && state.Members.Current.IsVoter(peer.Id))
+            bool isBetter = best is null || RankOf(state, peer).CompareTo(RankOf(state, best)) > 0;
+            if (peer.IsHeard && isBetter && state.Members.Current.Voters.Contains(peer.Id))
                 best = peer;
         }
 
-        return best?.Id ?? 0;
+        return best;
     }
 
-    // A member whose connection has just closed still counts as active, and may have the whole log.
-    private static (bool Follows, long Match, bool IsActive) RankOf(PeerProgress peer) =>
-        (peer.State == ProgressState.Replicate, peer.Match, peer.IsActive);
+    // A member whose connection has just closed still counts as active, and may have the whole log. Among equals, the
+    // next higher number comes first, and the lowest after the highest. So hand-overs in a row go round.
+    private static (bool Follows, long Match, bool IsActive, byte Turn) RankOf(CoreState state, PeerProgress peer) =>
+        (peer.State == ProgressState.Replicate, peer.Match, peer.IsActive, unchecked((byte)(state.Self - peer.Id)));
 }

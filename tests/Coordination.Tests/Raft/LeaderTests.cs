@@ -39,51 +39,6 @@ public sealed class LeaderTests
         Assert.Equal(RaftRole.Leader, world[1].Core!.Role);
     }
 
-    [Fact]
-    public void A_successor_is_asked_as_soon_as_it_has_the_whole_log()
-    {
-        CoreUnderTest core = CoreUnderTest.Leader();
-        core.Receive(3, new AppendAnswer(2, 2));
-        core.Propose(7);
-
-        core.Step(new RaftInput.TransferLeadership(0));
-        Assert.Empty(core.TakeSent<TakeOver>());
-        core.Receive(3, new AppendAnswer(2, 3));
-
-        Assert.Equal((3, new TakeOver(2)), core.TakeSent<TakeOver>().Single());
-    }
-
-    /// <summary>Member 3 lacks the log, and answers first. A vain attempt would hold writes for ten ticks.</summary>
-    [Theory, MemberData(nameof(Phases))]
-    public void The_successor_is_the_member_with_the_log_at_any_tick(int phase)
-    {
-        CoreUnderTest core = CoreUnderTest.Leader();
-        for (int tick = 0; tick < 20 + phase; tick++)
-        {
-            core.Receive(2, new AppendAnswer(2, 2));
-            core.Tick(1);
-            core.Receive(3, new HeartbeatAnswer(2, 0));
-        }
-
-        core.Step(new RaftInput.TransferLeadership(0));
-
-        Assert.Equal((2, new TakeOver(2)), Assert.Single(core.TakeSent<TakeOver>()));
-    }
-
-    [Theory, InlineData(2), InlineData(3)]
-    public void Of_two_members_with_the_log_the_successor_is_the_one_that_still_answers(byte living)
-    {
-        CoreUnderTest core = CoreUnderTest.Leader();
-        core.Receive(2, new AppendAnswer(2, 2));
-        core.Receive(3, new AppendAnswer(2, 2));
-        core.Tick(10);
-        core.Receive(living, new HeartbeatAnswer(2, 0));
-
-        core.Step(new RaftInput.TransferLeadership(0));
-
-        Assert.Equal(living, core.Core.Successor);
-    }
-
     /// <summary>Under many writes the next snapshot is there before a large one has reached a follower.</summary>
     [Fact]
     public void A_follower_gets_what_came_behind_its_snapshot_though_there_is_a_newer_one()

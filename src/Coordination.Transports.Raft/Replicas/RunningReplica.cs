@@ -172,6 +172,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             _ticks?.Dispose();
         }
 
+        _peers.Close(); // A slow client may delay the next step for seconds, and without ticks a member cannot lead.
         await Ensemble.DisposeAsync().ConfigureAwait(false);
         await _peers.DisposeAsync().ConfigureAwait(false);
         if (_parts is { } parts)

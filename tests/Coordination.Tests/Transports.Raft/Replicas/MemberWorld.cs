@@ -135,10 +135,14 @@ internal sealed class MemberWorld(Simulation simulation)
         _processes.GetValueOrDefault(id) ?? (_processes[id] = simulation.AddProcess($"replica {id}"));
 
     /// <summary>Starts three replicas, and waits until all serve.</summary>
-    public async Task StartThreeAsync()
+    public Task StartThreeAsync() => StartVotersAsync(3);
+
+    /// <summary>Starts the replicas from 1 to a number, and waits until all serve.</summary>
+    public async Task StartVotersAsync(int count)
     {
-        for (byte id = 1; id <= 3; id++)
-            Start(id, 1, 2, 3);
+        byte[] ids = [.. Enumerable.Range(1, count).Select(id => (byte)id)];
+        foreach (byte id in ids)
+            Start(id, ids);
         while (Replicas.Values.Any(replica => replica.Ensemble.Mode is null))
             await PassAsync(100);
     }
@@ -151,6 +155,14 @@ internal sealed class MemberWorld(Simulation simulation)
         _machines[id].Disk.Kill();
         if (isLost)
             _machines.Remove(id);
+    }
+
+    /// <summary>Ends a replica as its owner does: a leader hands over first.</summary>
+    public async Task EndAsync(byte id)
+    {
+        await Replicas[id].HandOverAsync();
+        await Replicas[id].DisposeAsync();
+        await StopAsync(id);
     }
 
     /// <summary>Cuts all links of a replica, in both directions.</summary>

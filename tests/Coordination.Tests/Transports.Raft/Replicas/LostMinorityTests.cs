@@ -1,0 +1,115 @@
+using Coordination.Ensemble.Connections;
+using Coordination.Requests;
+using Coordination.Testing;
+using Coordination.Transports;
+using Coordination.Work;
+
+namespace Coordination.Tests.Transports.Raft.Replicas;
+
+/// <summary>
+/// The leader and further members go within 20 ms, as when their machines are drained. A bare majority stays, and a
+/// client of one of its members writes all the time.
+/// </summary>
+public sealed class LostMinorityTests
+{
+    private static readonly TimeSpan Spread = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan LongestSync = TimeSpan.FromMilliseconds(3);
+    private static readonly TimeSpan PlannedPause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan ElectionTimeOut = TimeSpan.FromMilliseconds(500);
+
+    [Theory, InlineData(5), InlineData(7)]
+    public Task Writes_go_on_at_once_if_all_are_ended(int voters) =>
+        SweepAsync(voters, static (world, id, _) => world.EndAsync(id), PlannedPause);
+
+    [Theory, InlineData(5, true, true), InlineData(5, true, false), InlineData(5, false, true)]
+    [InlineData(7, true, true)]
+    public Task Writes_wait_for_no_time_out_if_some_are_killed(int voters, bool killsLeader, bool killsOthers) =>
+        SweepAsync(
+            voters,
+            (world, id, isLeader) => (isLeader ? killsLeader : killsOthers) ? world.StopAsync(id) : world.EndAsync(id),
+            ElectionTimeOut);
+
+    [Fact]
+    public Task A_member_whose_end_waits_for_a_slow_client_is_no_successor() =>
+        Simulation.SweepAsync(TestScale.Cases(2, quick: 3), async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartVotersAsync(5);
+        byte leader = world.Leader;
+        byte next = (byte)((leader % 5) + 1);
+        world.TransportOf(next).Open(new FullSink());
+        Task ending = world.EndAsync(next);
+        await world.PassAsync(100);
+
+        TimeSpan before = simulation.Elapsed;
+        await world.EndAsync(leader);
+
+        Assert.InRange(simulation.Elapsed - before, TimeSpan.Zero, PlannedPause);
+        Assert.False(ending.IsCompleted);
+        await ending;
+        await world.StopAllAsync();
+    });
+
+    private static async Task SweepAsync(int voters, Func<MemberWorld, byte, bool, Task> go, TimeSpan longestPause) =>
+        await Simulation.SweepAsync(TestScale.Cases(50, quick: 20), async simulation =>
+    {
+        SeededRandom random = simulation.Random.Fork("test");
+        var world = new MemberWorld(simulation)
+        {
+            WritesOn = new DiskQueue(simulation.TimeProvider, () => random.NextTime(default, LongestSync)),
+        };
+        await world.StartVotersAsync(voters);
+        await world.PassAsync(random.Next(100, 600));
+        byte leader = world.Leader;
+        byte[] others = [.. world.Replicas.Keys.Where(id => id != leader)];
+        random.Shuffle(others);
+
+        await using (CoordinationClient client = await world.ConnectAsync("writer", others[^1]))
+        {
+            Task going = Task.WhenAll(others.Take((voters / 2) - 1).Prepend(leader).Select(GoAsync));
+            for (int writesAfter = 0; writesAfter < 3; writesAfter += going.IsCompleted ? 1 : 0)
+            {
+                TimeSpan before = simulation.Elapsed;
+                await client.SetAsync(ZPath.Root, default);
+                Assert.InRange(simulation.Elapsed - before, TimeSpan.Zero, longestPause);
+                await world.PassAsync(random.Next(10));
+            }
+
+            await going;
+        }
+
+        await world.StopAllAsync();
+
+        async Task GoAsync(byte id)
+        {
+            await simulation.TimeProvider.DelayAsync(random.NextTime(Spread, 2 * Spread));
+            await go(world, id, id == leader);
+        }
+    });
+
+    /// <summary>The server's side of a client that reads nothing.</summary>
+    private sealed class FullSink : IPacedSink
+    {
+        public int MostWaitingBytes => 1 << 20;
+
+        public int MostAnswerBytes => MostWaitingBytes;
+
+        public bool IsFull => true;
+
+        public bool WillResume() => true;
+
+        public int OnAnswers(ReadOnlySpan<OutboundItem> items) => throw NoRoom();
+
+        public void OnConnected(in ConnectResponse answer) => throw NoRoom();
+
+        public void OnAnswer(int xid, in Answer<Response> answer) => throw NoRoom();
+
+        public void OnEvent(WatchEvent change) => throw NoRoom();
+
+        public void OnClosed(CloseReason why) => throw NoRoom();
+
+        public void OnCutOff(int bytes) => throw NoRoom();
+
+        private static InvalidOperationException NoRoom() => new("The sink has no room.");
+    }
+}

@@ -78,6 +78,9 @@ internal sealed class SimulatedNetwork(Simulation simulation)
     /// <summary>Lets the present connection lose all messages unnoticed, as a broken proxy does.</summary>
     public void Swallow(byte from, byte to) => _stations.Find(station => station.Id == from)?.Swallow(to);
 
+    /// <summary>Loses the messages under way unnoticed, as a reset does. The next message opens a connection.</summary>
+    public void Reset(byte from, byte to) => _stations.Find(station => station.Id == from)?.Drop(to);
+
     public void Heal() => _cuts.Clear();
 
     private TimeSpan Now => simulation.Elapsed;
@@ -184,18 +187,23 @@ internal sealed class SimulatedNetwork(Simulation simulation)
                 Break(to.Id);
 
             if (!_links.TryGetValue(to, out Link? link))
+            {
                 _links.Add(to, link = new Link(network, this, to));
+                Receiver?.OnConnected(to.Id);
+            }
+
             link.Send(PeerCodec.Copy(message), network.Now, network.Latency(network._random));
         }
 
-        public void Renew(byte peer)
+        public void Renew(byte peer) => Drop(peer).ForEach(ShowClose);
+
+        /// <summary>Ends the connections to a replica, and returns their receivers.</summary>
+        public List<Station> Drop(byte peer)
         {
-            foreach ((Station to, Link link) in _links.Where(link => link.Key.Id == peer).ToArray())
-            {
-                link.IsBroken = true;
-                _links.Remove(to);
-                ShowClose(to);
-            }
+            Swallow(peer);
+            List<Station> receivers = [.. _links.Keys.Where(to => to.Id == peer)];
+            receivers.ForEach(to => _links.Remove(to));
+            return receivers;
         }
 
         public void Swallow(byte peer)
@@ -204,15 +212,7 @@ internal sealed class SimulatedNetwork(Simulation simulation)
                 link.IsBroken = true;
         }
 
-        public void Break(byte peer)
-        {
-            foreach ((Station to, Link link) in _links.Where(link => link.Key.Id == peer).ToArray())
-            {
-                link.IsBroken = true;
-                _links.Remove(to);
-                Receiver?.OnUnreachable(peer);
-            }
-        }
+        public void Break(byte peer) => Drop(peer).ForEach(_ => Receiver?.OnUnreachable(peer));
 
         public void Close()
         {

@@ -13,6 +13,15 @@ internal interface IPeerReceiver
     void OnUnreachable(byte peer);
 
     /// <summary>
+    /// A new connection to a peer works. Messages before it may have been lost without a report: in a connection that
+    /// was reset, or in the pause after a failed attempt.
+    /// </summary>
+    void OnConnected(byte peer)
+    {
+        // Most messages are repeated with each tick.
+    }
+
+    /// <summary>
     /// The replica at the address of a peer belongs to another cluster. This is reported at every attempt to connect.
     /// </summary>
     void OnOtherCluster(byte peer)

@@ -173,6 +173,7 @@ internal sealed class PeerLink(
         _turn = turn; // The address works, so the next connection tries it first.
         _outage.End();
         PeerLog.Connected(links.Logger, self.Replica.ReplicaId, peer, _address);
+        links.Receiver.OnConnected(peer);
         return true;
     }
 

@@ -85,6 +85,8 @@ internal sealed class CoreActor(
                 Step(input);
             else if (message.Heard is { } heard)
                 Hear(message.Peer, heard);
+            else if (message.IsConnected)
+                OnConnected(message.Peer);
             else if (message.HandedOver is { } ended)
                 _handOver.Begin(ended);
             else if (message.Wanted.Payload.IsEmpty)
@@ -129,6 +131,12 @@ internal sealed class CoreActor(
         parts.Sender.Offer(new SnapshotSenderMessage.Lost(peer), SnapshotSender.MostWaitingLosses);
         if (peer == core.Leader)
             BeginAgain(); // The core forgets its leader here. It may soon hear the same one again.
+    }
+
+    private void OnConnected(byte peer)
+    {
+        if (peer == core.Leader && _own.HasHandedOn)
+            BeginAgain();
     }
 
     private void Tick()

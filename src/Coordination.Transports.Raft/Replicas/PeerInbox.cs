@@ -61,6 +61,8 @@ internal sealed class PeerInbox(
         parts.Core.Post(new CoreMessage(new RaftInput.PeerUnreachable(peer)));
     }
 
+    public void OnConnected(byte peer) => parts.Core.Post(new CoreMessage(null, Peer: peer, IsConnected: true));
+
     /// <summary>
     /// Ends this replica if most of its members belong to another cluster, and none has ever connected. It has the
     /// directory of another cluster, for example after directories were mixed up, and would wait for ever.

@@ -19,5 +19,7 @@ internal sealed class PeerSwitch : IPeerReceiver
 
     public void OnUnreachable(byte peer) => _target?.OnUnreachable(peer);
 
+    public void OnConnected(byte peer) => _target?.OnConnected(peer);
+
     public void OnOtherCluster(byte peer) => _target?.OnOtherCluster(peer);
 }

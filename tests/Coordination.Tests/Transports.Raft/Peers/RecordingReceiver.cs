@@ -3,12 +3,13 @@ using Coordination.Transports.Raft.Storage;
 
 namespace Coordination.Tests.Transports.Raft.Peers;
 
-/// <summary>Keeps the first message of another replica, and counts lost connections.</summary>
+/// <summary>Keeps the first message of another replica, and counts new and lost connections.</summary>
 internal sealed class RecordingReceiver : IPeerReceiver
 {
     private readonly TaskCompletionSource<PeerMessage> _first = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly SemaphoreSlim _messages = new(0);
     private readonly SemaphoreSlim _losses = new(0);
+    private readonly SemaphoreSlim _connections = new(0);
 
     public Task<PeerMessage> First => _first.Task.WaitAsync(TestContext.Current.CancellationToken);
 
@@ -22,6 +23,8 @@ internal sealed class RecordingReceiver : IPeerReceiver
 
     public Task NextLossAsync() => _losses.WaitAsync(TestContext.Current.CancellationToken);
 
+    public Task NextConnectionAsync() => _connections.WaitAsync(TestContext.Current.CancellationToken);
+
     public void OnMessage(ReplicaIdentity from, PeerMessage message)
     {
         Sender = from;
@@ -30,6 +33,8 @@ internal sealed class RecordingReceiver : IPeerReceiver
     }
 
     public void OnUnreachable(byte peer) => _losses.Release();
+
+    public void OnConnected(byte peer) => _connections.Release();
 
     public void OnOtherCluster(byte peer) => OtherCluster = peer;
 }

@@ -111,6 +111,8 @@ public sealed class TcpPeersTests
         }
 
         await lost.NextLossAsync();
+        await lost.NextConnectionAsync();
+        await lost.NextConnectionAsync();
     }
 
     /// <summary>It was at an address where nobody is; a registry knows better, at the second time.</summary>

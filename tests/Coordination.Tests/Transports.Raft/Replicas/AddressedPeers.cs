@@ -47,6 +47,8 @@ internal sealed class AddressedPeers(IPeers inner) : IPeers, IPeerReceiver
 
     public void OnUnreachable(byte peer) => _receiver?.OnUnreachable(peer);
 
+    public void OnConnected(byte peer) => _receiver?.OnConnected(peer);
+
     public void Close() => inner.Close();
 
     public ValueTask DisposeAsync() => inner.DisposeAsync();

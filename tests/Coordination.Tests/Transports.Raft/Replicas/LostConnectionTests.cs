@@ -8,8 +8,8 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 public sealed class LostConnectionTests
 {
     /// <summary>What a follower has handed on is lost with its connection, and the leader goes on leading.</summary>
-    [Fact]
-    public Task A_write_that_is_lost_on_its_way_to_the_leader_is_sent_again_at_once() =>
+    [Theory, InlineData(true), InlineData(false)]
+    public Task A_write_that_is_lost_on_its_way_to_the_leader_is_sent_again_at_once(bool isNoticed) =>
         Simulation.RunAsync(1, async simulation =>
     {
         var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(5) } };
@@ -23,7 +23,10 @@ public sealed class LostConnectionTests
 
         Task<ZPath> write = client.CreateAsync("/a").AsTask();
         await world.PassAsync(2);
-        world.Network.Break(follower, leader);
+        if (isNoticed)
+            world.Network.Break(follower, leader);
+        else
+            world.Network.Reset(follower, leader);
         await write;
 
         Assert.Equal("leader", world.Replicas[leader].Ensemble.Mode);

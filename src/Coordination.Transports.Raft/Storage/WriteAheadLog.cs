@@ -18,6 +18,7 @@ internal sealed class WriteAheadLog : IDisposable
     private SegmentWriter _current;
     private LogState _state;
     private long _lastBatch;
+    private long _batchOfRetry;
 
     // Set during a write. An exception leaves it set.
     private bool _isBroken;
@@ -113,6 +114,8 @@ internal sealed class WriteAheadLog : IDisposable
         ThrowIfBroken();
         ArgumentOutOfRangeException.ThrowIfGreaterThan(position.Index, _state.Last.Index);
         LogPosition last = _state.NewerSnapshot;
+        if (position.Index == last.Index)
+            RetryNextSegment(hasRoom: false);
         if (position.Index <= last.Index || TryList(_directory.Snapshots.List) is not { } whole)
             return;
         LogPosition before = whole.FirstOrDefault(snapshot => snapshot.Index < position.Index);
@@ -127,12 +130,7 @@ internal sealed class WriteAheadLog : IDisposable
         if (PlantedBugs.IsOn(PlantedStorageBugs.CutsLogEarly))
             DeleteUnneeded();
         Flush();
-        bool hasRoom = DeleteUnneeded();
-
-        // The log stays behind the newer snapshot. If the disk is still full, the next snapshot frees it.
-        bool canFreeMore = _segments.Count > 1 && _segments[1].State.Last.Index <= position.Index;
-        if (Shortage is not null && (hasRoom || canFreeMore || _state.OlderSnapshot.Index == 0))
-            _preparer.Begin();
+        RetryNextSegment(hasRoom: DeleteUnneeded());
         _isBroken = false;
     }
 
@@ -168,6 +166,18 @@ internal sealed class WriteAheadLog : IDisposable
         else
             _preparer.Begin();
         DeleteUnneeded();
+    }
+
+    // The log stays behind the newer snapshot. If the disk is still full, the new failure brings the next snapshot,
+    // which frees it. Without a write in between, that would be the same snapshot for ever.
+    private void RetryNextSegment(bool hasRoom)
+    {
+        if (_batchOfRetry == _lastBatch)
+            return;
+        _batchOfRetry = _lastBatch;
+        bool canFreeMore = _segments.Count > 1 && _segments[1].State.Last.Index <= _state.NewerSnapshot.Index;
+        if (Shortage is not null && (hasRoom || canFreeMore || _state.OlderSnapshot.Index == 0))
+            _preparer.Begin();
     }
 
     private void ThrowIfBroken()

@@ -207,6 +207,8 @@ internal sealed partial class SnapshotSender(
         try
         {
             sending.Bytes = sending.File.Length;
+            if (sending.Bytes == 0)
+                offset = PeerMessage.SnapshotWanted.Refused; // An emptied file has no part that a replica could refuse.
             if (offset < sending.Bytes)
             {
                 Send(peer, sending, offset);
@@ -230,7 +232,7 @@ internal sealed partial class SnapshotSender(
 
         if (offset == PeerMessage.SnapshotWanted.Refused)
         {
-            GiveUp(peer, sending, "the replica found it damaged");
+            GiveUp(peer, sending, sending.Bytes == 0 ? "the file is empty" : "the replica found it damaged");
             return;
         }
 

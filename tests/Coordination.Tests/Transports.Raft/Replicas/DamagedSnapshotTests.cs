@@ -28,6 +28,14 @@ public sealed class DamagedSnapshotTests
     });
 
     [Fact]
+    public Task An_emptied_one_is_damage_too() => Simulation.RunAsync(1, async simulation =>
+    {
+        ReplicaUnderTest[] worlds = await SendAsync(simulation, static file => file.Resize(0));
+
+        Assert.Single(worlds, world => world.Disk.Files.Keys.Any(IsSetAside));
+    });
+
+    [Fact]
     public Task One_that_cannot_be_read_stays_and_another_is_sent() => Simulation.SweepAsync(3, async simulation =>
     {
         ReplicaUnderTest[] worlds = await SendAsync(simulation, static file => file.IsUnreadable = true);

@@ -212,11 +212,15 @@ public sealed class RaftReplica : IAsyncDisposable
     /// its memory is damaged, so that the backup could not be restored.
     /// </exception>
     /// <example><code>
-    /// await using (FileStream backup = File.Create(file + ".new"))
+    /// var durable = new FileStreamOptions
     /// {
+    ///     Mode = FileMode.Create,
+    ///     Access = FileAccess.Write,
+    ///     BufferSize = 1_048_576,
+    ///     Options = FileOptions.WriteThrough, // On Linux, Flush(true) does not report a failure of the disk.
+    /// };
+    /// await using (var backup = new FileStream(file + ".new", durable))
     ///     await replica.BackupAsync(backup);
-    ///     backup.Flush(flushToDisk: true);
-    /// }
     ///
     /// File.Move(file + ".new", file, overwrite: true); // A failure keeps the last backup.
     /// </code></example>

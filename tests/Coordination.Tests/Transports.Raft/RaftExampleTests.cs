@@ -43,11 +43,15 @@ public sealed class RaftExampleTests : IDisposable
         await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions { Directory = directory });
         await using CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport);
         await client.CreateAsync("/orders");
-        await using (FileStream backup = File.Create(file + ".new"))
+        var durable = new FileStreamOptions
         {
+            Mode = FileMode.Create,
+            Access = FileAccess.Write,
+            BufferSize = 1_048_576,
+            Options = FileOptions.WriteThrough, // On Linux, Flush(true) does not report a failure of the disk.
+        };
+        await using (var backup = new FileStream(file + ".new", durable))
             await replica.BackupAsync(backup);
-            backup.Flush(flushToDisk: true);
-        }
 
         File.Move(file + ".new", file, overwrite: true); // A failure keeps the last backup.
     }

@@ -6,7 +6,7 @@ using Coordination.Tests.Raft.Simulated;
 
 namespace Coordination.Tests.Raft;
 
-/// <summary>Whom a leader hands over to, and when.</summary>
+/// <summary>A leader chooses a successor, and asks it to take over.</summary>
 public sealed class SuccessorTests
 {
     [Fact]

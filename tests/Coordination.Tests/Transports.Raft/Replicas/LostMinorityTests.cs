@@ -12,6 +12,7 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 /// </summary>
 public sealed class LostMinorityTests
 {
+    private static readonly TimeSpan Connecting = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Spread = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan LongestSync = TimeSpan.FromMilliseconds(3);
     private static readonly TimeSpan PlannedPause = TimeSpan.FromMilliseconds(50);
@@ -41,10 +42,10 @@ public sealed class LostMinorityTests
         Task ending = world.EndAsync(next);
         await world.PassAsync(100);
 
-        TimeSpan before = simulation.Elapsed;
         await world.EndAsync(leader);
 
-        Assert.InRange(simulation.Elapsed - before, TimeSpan.Zero, PlannedPause);
+        byte staying = world.Replicas.Keys.First(id => id != next);
+        await WriteAsync(simulation, world, staying, world.PassAsync(2_000), PlannedPause);
         Assert.False(ending.IsCompleted);
         await ending;
         await world.StopAllAsync();
@@ -64,28 +65,33 @@ public sealed class LostMinorityTests
         byte[] others = [.. world.Replicas.Keys.Where(id => id != leader)];
         random.Shuffle(others);
 
-        await using (CoordinationClient client = await world.ConnectAsync("writer", others[^1]))
-        {
-            Task going = Task.WhenAll(others.Take((voters / 2) - 1).Prepend(leader).Select(GoAsync));
-            for (int writesAfter = 0; writesAfter < 3; writesAfter += going.IsCompleted ? 1 : 0)
-            {
-                TimeSpan before = simulation.Elapsed;
-                await client.SetAsync(ZPath.Root, default);
-                Assert.InRange(simulation.Elapsed - before, TimeSpan.Zero, longestPause);
-                await world.PassAsync(random.Next(10));
-            }
+        Task going = Task.WhenAll(others.Take((voters / 2) - 1).Prepend(leader).Select(GoAsync));
 
-            await going;
-        }
-
+        await WriteAsync(simulation, world, others[^1], going, longestPause);
         await world.StopAllAsync();
 
         async Task GoAsync(byte id)
         {
-            await simulation.TimeProvider.DelayAsync(random.NextTime(Spread, 2 * Spread));
+            await simulation.TimeProvider.DelayAsync(random.NextTime(Connecting, Connecting + Spread));
             await go(world, id, id == leader);
         }
     });
+
+    /// <summary>Writes through a member until three writes have followed the end of a task.</summary>
+    private static async Task WriteAsync(
+        Simulation simulation, MemberWorld world, byte member, Task until, TimeSpan longestPause)
+    {
+        await using CoordinationClient client = await world.ConnectAsync("writer", member);
+        for (int writesAfter = 0; writesAfter < 3; writesAfter += until.IsCompleted ? 1 : 0)
+        {
+            TimeSpan before = simulation.Elapsed;
+            await client.SetAsync(ZPath.Root, default);
+            Assert.InRange(simulation.Elapsed - before, TimeSpan.Zero, longestPause);
+            await world.PassAsync(simulation.Random.Next(10));
+        }
+
+        await until;
+    }
 
     /// <summary>The server's side of a client that reads nothing.</summary>
     private sealed class FullSink : IPacedSink

@@ -30,16 +30,16 @@ internal static class Changes
 
     /// <summary>
     /// Leaves a committed joint configuration. Makes joining learners voters when they answer and have nearly the whole
-    /// log.
+    /// log. A successor does both itself, as it needs the whole log to be elected.
     /// </summary>
     public static void Continue(CoreState state, LeaderState leading)
     {
-        if (state.Members.Index > state.Log.Commit || state.Log.Commit < leading.FirstIndex)
+        if (state.Members.Index > state.Log.Commit || state.Log.Commit < leading.FirstIndex || leading.Successor != 0)
             return;
         Membership current = state.Members.Current;
         if (current.IsJoint)
             Leading.Add(state, leading, EntryKind.Members, MembershipCodec.Encode(current.Leave()));
-        else if (current.HasJoining && leading.Successor == 0)
+        else if (current.HasJoining)
             Promote(state, leading, current);
     }
 

@@ -27,13 +27,9 @@ internal static class Transfers
     /// <summary>Asks the successor to take over as soon as it has the whole log.</summary>
     public static void Ask(CoreState state, LeaderState leading)
     {
-        if (leading.Successor == 0)
+        if (leading.Successor == 0 || leading.IsSuccessorAsked)
             return;
-        if (!state.Members.Current.IsVoter(leading.Successor))
-        {
-            GiveUp(state, leading); // A change of the members has ended meanwhile.
-        }
-        else if (!leading.IsSuccessorAsked && leading.Find(leading.Successor)?.Match == state.Log.LastIndex)
+        if (leading.Find(leading.Successor) is { } peer && peer.Match == state.Log.LastIndex)
         {
             leading.IsSuccessorAsked = true;
             state.Send(leading.Successor, new TakeOver(state.Term));
@@ -59,7 +55,8 @@ internal static class Transfers
     /// <summary>Stops leading, whether or not another member takes over.</summary>
     public static void StepDown(CoreState state, LeaderState leading)
     {
-        if (MostAdvanced(state, leading) is { } successor)
+        bool isOneAsked = leading is { Successor: not 0, IsSuccessorAsked: true }; // Two would split the votes.
+        if (!isOneAsked && MostAdvanced(state, leading) is { } successor)
             state.Send(successor.Id, new TakeOver(state.Term));
         Following.Follow(state, state.Term, leader: 0);
     }

@@ -100,7 +100,7 @@ public sealed class SuccessorTests
     [Fact]
     public void A_voter_that_is_being_removed_is_not_chosen()
     {
-        CoreUnderTest core = BeginToRemoveSecond();
+        CoreUnderTest core = BeginToRemove(2);
 
         core.Step(new RaftInput.TransferLeadership(0));
 
@@ -108,23 +108,37 @@ public sealed class SuccessorTests
     }
 
     [Fact]
-    public void Writes_wait_no_longer_for_a_successor_that_has_been_removed()
+    public void The_log_stays_that_of_the_successor_although_a_joint_configuration_is_committed()
     {
-        CoreUnderTest core = BeginToRemoveSecond();
-        core.Step(new RaftInput.TransferLeadership(2));
-        core.Propose(7);
-        Assert.Empty(core.Told.OfType<RaftOutput.Accepted>().Skip(1));
+        CoreUnderTest core = BeginToRemove(2);
+        core.Step(new RaftInput.TransferLeadership(0));
 
         core.Receive(3, new AppendAnswer(2, 3));
 
-        Assert.Single(core.Told.OfType<RaftOutput.Accepted>().Skip(1));
+        Assert.Equal((3, 3), (core.Core.Commit, core.Core.LastIndex));
+        Assert.Equal(3, Assert.Single(core.TakeSent<TakeOver>()).To);
     }
 
-    private static CoreUnderTest BeginToRemoveSecond()
+    [Fact]
+    public void A_leader_that_is_removed_during_its_hand_over_asks_no_second_successor()
+    {
+        CoreUnderTest core = BeginToRemove(1);
+        core.Receive(2, new AppendAnswer(2, 3));
+        core.Receive(3, new AppendAnswer(2, 3));
+        core.Receive(3, new AppendAnswer(2, 4));
+        core.Step(new RaftInput.TransferLeadership(0));
+
+        core.Receive(2, new AppendAnswer(2, 4));
+
+        Assert.Equal(RaftRole.Follower, core.Core.Role);
+        Assert.Equal(3, Assert.Single(core.TakeSent<TakeOver>()).To);
+    }
+
+    private static CoreUnderTest BeginToRemove(byte id)
     {
         CoreUnderTest core = CoreUnderTest.Leader();
         Answer(core, ticks: 0, 2, 3);
-        core.Step(new RaftInput.ChangeMembers(1, core.Core.Members.With(RaftWorld.MemberOf(2, MemberRoles.Leaving))));
+        core.Step(new RaftInput.ChangeMembers(1, core.Core.Members.With(RaftWorld.MemberOf(id, MemberRoles.Leaving))));
         return core;
     }
 

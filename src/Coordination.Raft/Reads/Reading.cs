@@ -11,13 +11,16 @@ namespace Coordination.Raft.Reads;
 /// </summary>
 internal static class Reading
 {
+    // The first of these ticks may come at once. All later reads wait behind a question that was lost.
+    private const int TicksToRepeat = 2;
+
     /// <summary>
     /// Repeats the question to the leader, because it or the answer may be lost. The number stays the same, so an
     /// answer that needs long counts too. If the leader changes, the reads fail at once.
     /// </summary>
     public static void Tick(CoreState state)
     {
-        if (state.Leading is null && state.Reads.IsUnderWay && ++state.Reads.Age >= state.Config.ElectionTicks)
+        if (state.Leading is null && state.Reads.IsUnderWay && ++state.Reads.Age >= TicksToRepeat)
             Ask(state);
     }
 

@@ -263,7 +263,8 @@ public sealed class ReplicationTests
             core.Receive(2, heartbeat);
         }
 
-        Assert.Equal((2, new ReadRequest(1, number)), core.TakeSent<ReadRequest>().Single()); // It may be lost.
+        // It may be lost, so every second tick repeats it.
+        Assert.Equal(Enumerable.Repeat(((byte)2, new ReadRequest(1, number)), 7), core.TakeSent<ReadRequest>());
         core.Receive(2, new ReadAnswer(1, number, 1));
         Assert.Equal(new RaftOutput.ReadReady(5, 1), core.Told.OfType<RaftOutput.ReadReady>().Single());
     }

@@ -35,6 +35,25 @@ public sealed class LostConnectionTests
     });
 
     [Fact]
+    public Task A_sync_that_is_lost_on_its_way_to_the_leader_is_soon_asked_again() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(5) } };
+        await world.StartThreeAsync();
+        byte follower = (byte)((world.Leader % 3) + 1);
+        await using CoordinationClient client = await world.ConnectAsync("a", follower);
+        TimeSpan before = simulation.Elapsed;
+
+        Task sync = client.SyncAsync(ZPath.Root).AsTask();
+        await world.PassAsync(2);
+        world.Network.Reset(follower, world.Leader);
+        await sync;
+
+        Assert.InRange(simulation.Elapsed - before, world.Tick, 3 * world.Tick);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task A_follower_whose_snapshot_is_lost_on_its_way_gets_another() =>
         Simulation.SweepAsync(TestScale.Cases(6, quick: 3), async simulation =>
     {

@@ -47,8 +47,7 @@ internal sealed class CoreActor(
     private readonly ForwardedCommands _forwarded = new();
     private readonly HandOver _handOver = new(core);
     private readonly SnapshotNotices _notices = new(core, parts, exchanges, roster.Self.ReplicaId, time);
-    private readonly Dictionary<long, object?> _syncs = [];
-    private readonly List<long> _failedSyncs = [];
+    private readonly PendingSyncs _syncs = new(core, parts);
     private readonly byte _self = roster.Self.ReplicaId;
     private long _begunTerm = core.Committed.Term;
     private int _attempt;
@@ -57,7 +56,6 @@ internal sealed class CoreActor(
     private bool _hasTicked;
     private long _lastAdded;
     private long _lastDropped; // The commands up to this number came before a snapshot from the leader.
-    private long _lastChange; // Negative, because the numbers of clients are positive.
 
     /// <summary>
     /// The values for <c>mntr</c>. They are read while the core works, so they may be of different moments.
@@ -90,7 +88,7 @@ internal sealed class CoreActor(
             else if (message.HandedOver is { } ended)
                 _handOver.Begin(ended);
             else if (message.Wanted.Payload.IsEmpty)
-                Sync(message.Wanted.Number, message.Wanted.Origin);
+                _syncs.Add(message.Wanted.Number, message.Wanted.Origin);
             else if (!deferred.TryDefer(message.Wanted, _own.Bytes))
                 Add(message.Wanted);
         }
@@ -101,6 +99,7 @@ internal sealed class CoreActor(
 
         // A commit may have settled the earlier terms, or made room, so more commands can be handed on.
         HandOn();
+        _syncs.Repeat();
         TakeOutputs();
         changes.Follow(core);
         levels.Follow(core); // A replica that is alone has no ticks.
@@ -148,16 +147,13 @@ internal sealed class CoreActor(
         levels.Tick();
         levels.Raise(core);
         while (changes.TakeNew() is { } change)
-            Sync(--_lastChange, change);
+            _syncs.Add(change);
         changes.Tick(core, parts.Peers);
         parts.Applier.Post(ApplierMessage.Tick.Instance);
         parts.CheckTransfers();
         _notices.Tick();
         if (_own.HasHandedOn && ++_ticksSinceCommit > Standing.PatienceTicks)
             BeginAgain();
-        foreach (long number in _failedSyncs)
-            core.Step(new RaftInput.ReadIndex(number));
-        _failedSyncs.Clear();
     }
 
     /// <summary>
@@ -200,18 +196,6 @@ internal sealed class CoreActor(
         if (_awaited.Count > 0)
             parts.Applier.Post(new ApplierMessage.Awaited([.. _awaited]), canWait: true);
         _awaited.Clear();
-    }
-
-    private void Sync(long number, object? origin)
-    {
-        if (PlantedBugs.IsOn(PlantedBugs.SyncsTooSoon) && origin is not MemberChange)
-        {
-            parts.Applier.Post(new ApplierMessage.Synced(origin, Index: 0));
-            return;
-        }
-
-        _syncs.Add(number, origin);
-        core.Step(new RaftInput.ReadIndex(number));
     }
 
     private void Hear(byte peer, PeerMessage message)
@@ -307,14 +291,11 @@ internal sealed class CoreActor(
                 Settle(apply.Entries.Span);
                 parts.Applier.Take(apply.Entries);
                 break;
-            case RaftOutput.ReadReady ready when _syncs.Remove(ready.Token, out object? origin):
-                if (origin is MemberChange change)
-                    change.KnownFrom = ready.Index;
-                else
-                    parts.Applier.Post(new ApplierMessage.Synced(origin, ready.Index));
+            case RaftOutput.ReadReady ready:
+                _syncs.OnReady(ready);
                 break;
             case RaftOutput.ReadFailed failed:
-                _failedSyncs.Add(failed.Token);
+                _syncs.OnFailed(failed);
                 break;
             case RaftOutput.RoleChanged changed:
                 exchanges.Forget();

@@ -66,6 +66,23 @@ public sealed class HandOverTests
     });
 
     [Fact]
+    public Task A_sync_waits_for_the_successor_and_for_no_tick() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { Tick = TimeSpan.FromMilliseconds(500) };
+        await world.StartThreeAsync();
+        await using CoordinationClient client = await world.ConnectAsync("reader", (byte)((world.Leader % 3) + 1));
+
+        for (Task ending = world.EndAsync(world.Leader); !ending.IsCompleted;)
+        {
+            TimeSpan before = simulation.Elapsed;
+            await client.SyncAsync(ZPath.Root);
+            Assert.InRange(simulation.Elapsed - before, TimeSpan.Zero, LongestGap);
+        }
+
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task All_end_soon_when_all_are_to_end() =>
         Simulation.SweepAsync(TestScale.Cases(10, quick: 1), async simulation =>
     {

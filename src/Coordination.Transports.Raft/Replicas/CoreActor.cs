@@ -132,9 +132,10 @@ internal sealed class CoreActor(
             BeginAgain(); // The core forgets its leader here. It may soon hear the same one again.
     }
 
+    // After a lost part the leader ignores all later ones, even if the commands of that part are committed by now.
     private void OnConnected(byte peer)
     {
-        if (peer == core.Leader && _own.HasHandedOn)
+        if (peer == core.Leader && _part != 0)
             BeginAgain();
     }
 

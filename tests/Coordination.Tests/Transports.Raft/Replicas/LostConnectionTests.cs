@@ -2,6 +2,7 @@ using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Tests.Ensemble;
 using Coordination.Transports;
+using Coordination.Transports.Raft.Peers;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -31,6 +32,32 @@ public sealed class LostConnectionTests
 
         Assert.Equal("leader", world.Replicas[leader].Ensemble.Mode);
         Assert.InRange(simulation.Elapsed - before, TimeSpan.Zero, TimeSpan.FromMilliseconds(500));
+        await world.StopAllAsync();
+    });
+
+    /// <summary>The repetition of a write is lost, and the write is committed from its first copy.</summary>
+    [Fact]
+    public Task A_lost_repetition_holds_up_no_later_write() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(5) } };
+        await world.StartThreeAsync();
+        (byte leader, byte follower) = (world.Leader, (byte)((world.Leader % 3) + 1));
+        await using CoordinationClient client = await world.ConnectAsync("a", follower);
+        int copies = 0;
+        world.Network.Loses = (_, message) => message is PeerMessage.Commands && ++copies == 2;
+        Task<ZPath> write = client.CreateAsync("/a").AsTask();
+        await world.PassAsync(7);
+        world.Network.Reset(follower, leader);
+        await write;
+        await world.PassAsync(100);
+        Assert.Equal(2, copies);
+
+        world.Network.Reset(follower, leader);
+        await world.PassAsync(100);
+        TimeSpan before = simulation.Elapsed;
+        await client.CreateAsync("/b");
+
+        Assert.InRange(simulation.Elapsed - before, TimeSpan.Zero, world.Tick);
         await world.StopAllAsync();
     });
 

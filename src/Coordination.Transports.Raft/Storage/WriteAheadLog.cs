@@ -18,7 +18,9 @@ internal sealed class WriteAheadLog : IDisposable
     private SegmentWriter _current;
     private LogState _state;
     private long _lastBatch;
-    private long _batchOfRetry;
+
+    // Set by a repeated snapshot. A retry without a write before it could call for the same snapshot for ever.
+    private bool _retriesAfterWrite;
 
     // Set during a write. An exception leaves it set.
     private bool _isBroken;
@@ -100,6 +102,8 @@ internal sealed class WriteAheadLog : IDisposable
         foreach (ref readonly LogWrite write in writes)
             Put(write);
         Flush();
+        if (_retriesAfterWrite)
+            RetryNextSegment(hasRoom: false);
         _isBroken = false;
     }
 
@@ -114,8 +118,7 @@ internal sealed class WriteAheadLog : IDisposable
         ThrowIfBroken();
         ArgumentOutOfRangeException.ThrowIfGreaterThan(position.Index, _state.Last.Index);
         LogPosition last = _state.NewerSnapshot;
-        if (position.Index == last.Index)
-            RetryNextSegment(hasRoom: false);
+        _retriesAfterWrite |= position.Index == last.Index;
         if (position.Index <= last.Index || TryList(_directory.Snapshots.List) is not { } whole)
             return;
         LogPosition before = whole.FirstOrDefault(snapshot => snapshot.Index < position.Index);
@@ -169,12 +172,10 @@ internal sealed class WriteAheadLog : IDisposable
     }
 
     // The log stays behind the newer snapshot. If the disk is still full, the new failure brings the next snapshot,
-    // which frees it. Without a write in between, that would be the same snapshot for ever.
+    // which frees it.
     private void RetryNextSegment(bool hasRoom)
     {
-        if (_batchOfRetry == _lastBatch)
-            return;
-        _batchOfRetry = _lastBatch;
+        _retriesAfterWrite = false;
         bool canFreeMore = _segments.Count > 1 && _segments[1].State.Last.Index <= _state.NewerSnapshot.Index;
         if (Shortage is not null && (hasRoom || canFreeMore || _state.OlderSnapshot.Index == 0))
             _preparer.Begin();

@@ -294,8 +294,8 @@ public sealed class WriteAheadLogTests
 
     /// <summary>The next attempt fails anew if the disk is still full, and that calls for the next snapshot.</summary>
     /// <remarks>A snapshot is repeated if the replica has applied nothing since the last one.</remarks>
-    [Theory, InlineData(false, false), InlineData(true, true), InlineData(true, false)]
-    public void The_next_segment_is_tried_again_if_only_a_second_snapshot_makes_room(bool isRepeated, bool isWritten)
+    [Theory, InlineData(false), InlineData(true)]
+    public void The_next_segment_is_tried_again_if_only_a_second_snapshot_makes_room(bool isRepeated)
     {
         var work = new LaterWork();
         using DataDirectory directory = OpenMember(_disk, _options with { Background = work });
@@ -307,23 +307,23 @@ public sealed class WriteAheadLogTests
         work.Run();
         Assert.NotNull(log.Shortage);
         _disk.Spare();
-        LogPosition snapshot = log.Last;
-        Save(directory.Snapshots, snapshot);
+
+        Save(directory.Snapshots, log.Last);
+        log.SnapshotAt(log.Last);
         if (isRepeated)
         {
-            log.SnapshotAt(snapshot);
             _disk.Plan = (_disk.Steps + 1, DiskFault.Full);
             work.Run();
             _disk.Spare();
+            log.SnapshotAt(log.Last);
+            work.Run();
+            Assert.NotNull(log.Shortage); // An attempt before the next write could call for this snapshot again.
+            log.Append(Write(Entries(26, 26)));
         }
 
-        if (isWritten)
-            log.Append(Write(Entries(26, 26)));
-
-        log.SnapshotAt(snapshot);
         work.Run();
 
-        Assert.Equal(isRepeated && !isWritten, log.Shortage is not null);
+        Assert.Null(log.Shortage);
     }
 
     private int Files(string extension) =>

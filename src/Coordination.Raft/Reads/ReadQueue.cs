@@ -28,6 +28,9 @@ internal sealed class ReadQueue(long round)
 
     public bool IsEmpty => _asked.Count == 0 && _waiting.Count == 0;
 
+    /// <summary>Whether a read waits for the next round.</summary>
+    public bool IsWaiting(PendingRead read) => _waiting.Contains(read);
+
     public void Add(PendingRead read) => _waiting.Add(read);
 
     /// <summary>Begins a round for all waiting reads. Returns false if there is none.</summary>

@@ -39,8 +39,9 @@ internal static class Reading
 
     public static void On(CoreState state, byte from, ReadRequest request)
     {
-        if (state.Leading is not null)
-            state.Reads.Add(new PendingRead(request.Number, from));
+        var read = new PendingRead(request.Number, from);
+        if (state.Leading is not null && !state.Reads.IsWaiting(read)) // A leader may be unable to answer for days.
+            state.Reads.Add(read);
     }
 
     public static void On(CoreState state, ReadAnswer answer)

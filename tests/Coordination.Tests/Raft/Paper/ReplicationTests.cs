@@ -269,6 +269,19 @@ public sealed class ReplicationTests
         Assert.Equal(new RaftOutput.ReadReady(5, 1), core.Told.OfType<RaftOutput.ReadReady>().Single());
     }
 
+    [Fact]
+    public void A_leader_that_cannot_answer_yet_keeps_a_repeated_read_once()
+    {
+        CoreUnderTest core = CoreUnderTest.Leader();
+        for (int i = 0; i < 10; i++)
+            core.Receive(2, new ReadRequest(2, 5));
+
+        core.Receive(2, new AppendAnswer(2, 2));
+        core.Receive(2, new HeartbeatAnswer(2, core.Core.Round));
+
+        Assert.Equal((2, new ReadAnswer(2, 5, 2)), Assert.Single(core.TakeSent<ReadAnswer>()));
+    }
+
     private static AppendRequest AppendOf(long term) =>
         new(term, new(1, 1), new[] { CoreUnderTest.EntryOf(2, term) }, 1);
 

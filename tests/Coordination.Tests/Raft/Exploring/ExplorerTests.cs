@@ -33,7 +33,7 @@ public sealed class ExplorerTests(ITestOutputHelper output)
 
     [Fact]
     public void No_order_of_pre_votes_is_unsafe_or_lets_a_single_replica_depose_the_leader() =>
-        ExploreWith(RaftMoveKind.TimeOut, RaftBounds.WithPreVotes, quickDepth: 6, depth: 13);
+        ExploreWith(RaftMoveKind.TimeOut, RaftBounds.WithPreVotes, quickDepth: 6, depth: 13, statesPerScale: 40_000);
 
     [Fact]
     public void No_order_of_events_lets_a_read_miss_a_committed_entry() =>
@@ -60,10 +60,11 @@ public sealed class ExplorerTests(ITestOutputHelper output)
             Explore(bounds, depth: 7, mostStates: 5_000);
     }
 
-    private void ExploreWith(RaftMoveKind kind, RaftBounds bounds, int quickDepth, int depth)
+    private void ExploreWith(
+        RaftMoveKind kind, RaftBounds bounds, int quickDepth, int depth, int statesPerScale = 30_000)
     {
         RaftExplorer explorer =
-            Explore(bounds, TestScale.Factor < 10 ? quickDepth : depth, TestScale.Cases(30_000, quick: 5_000));
+            Explore(bounds, TestScale.Factor < 10 ? quickDepth : depth, TestScale.Cases(statesPerScale, quick: 5_000));
 
         Assert.Contains(kind, explorer.KindsMade);
     }

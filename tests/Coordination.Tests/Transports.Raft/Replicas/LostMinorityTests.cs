@@ -1,7 +1,9 @@
 using Coordination.Ensemble.Connections;
+using Coordination.Raft.Messages;
 using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Transports;
+using Coordination.Transports.Raft.Peers;
 using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -16,6 +18,7 @@ public sealed class LostMinorityTests
     private static readonly TimeSpan Spread = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan LongestSync = TimeSpan.FromMilliseconds(3);
     private static readonly TimeSpan PlannedPause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan FurtherPause = TimeSpan.FromMilliseconds(25);
     private static readonly TimeSpan ElectionTimeOut = TimeSpan.FromMilliseconds(500);
 
     [Theory, InlineData(5), InlineData(7)]
@@ -77,16 +80,21 @@ public sealed class LostMinorityTests
         }
     });
 
-    /// <summary>Writes through a member until three writes have followed the end of a task.</summary>
+    /// <summary>
+    /// Writes through a member until three writes have followed the end of a task. A successor may be the next to go,
+    /// so a write may take <see cref="FurtherPause"/> longer for each further hand-over.
+    /// </summary>
     private static async Task WriteAsync(
         Simulation simulation, MemberWorld world, byte member, Task until, TimeSpan longestPause)
     {
         await using CoordinationClient client = await world.ConnectAsync("writer", member);
         for (int writesAfter = 0; writesAfter < 3; writesAfter += until.IsCompleted ? 1 : 0)
         {
-            TimeSpan before = simulation.Elapsed;
+            (TimeSpan before, int handOvers) = (simulation.Elapsed, 0);
+            world.Network.Sent = (_, _, sent) => handOvers += sent is PeerMessage.Core { Message: TakeOver } ? 1 : 0;
             await client.SetAsync(ZPath.Root, default);
-            Assert.InRange(simulation.Elapsed - before, TimeSpan.Zero, longestPause);
+            TimeSpan further = Math.Max(0, handOvers - 1) * FurtherPause;
+            Assert.InRange(simulation.Elapsed - before, TimeSpan.Zero, longestPause + further);
             await world.PassAsync(simulation.Random.Next(10));
         }
 

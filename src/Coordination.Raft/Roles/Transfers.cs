@@ -14,9 +14,7 @@ internal static class Transfers
         if (state.Leading is not { } leading)
             return;
 
-        // Writes would wait in vain for a member that does not follow. Nobody follows a new leader at first.
-        byte successor = target != 0 ? target
-            : MostAdvanced(state, leading) is { State: ProgressState.Replicate } best ? best.Id : (byte)0;
+        byte successor = target != 0 ? target : Choose(state, leading);
         if (leading.Find(successor) is null || !state.Members.Current.IsVoter(successor))
             return;
         leading.Successor = successor;
@@ -60,6 +58,13 @@ internal static class Transfers
             state.Send(successor.Id, new TakeOver(state.Term));
         Following.Follow(state, state.Term, leader: 0);
     }
+
+    /// <summary>
+    /// Returns the best successor if it follows, and 0 otherwise: writes would wait for it in vain. Nobody follows a
+    /// new leader at first.
+    /// </summary>
+    private static byte Choose(CoreState state, LeaderState leading) =>
+        MostAdvanced(state, leading) is { State: ProgressState.Replicate } best ? best.Id : (byte)0;
 
     /// <summary>Returns the best successor among the voters that stay; null if none has answered lately.</summary>
     private static PeerProgress? MostAdvanced(CoreState state, LeaderState leading)

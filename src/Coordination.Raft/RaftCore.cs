@@ -251,8 +251,11 @@ internal sealed class RaftCore
     {
         (RaftRole role, long term) = (_state.Role, _state.Term);
         ReceiveOfAnyTerm(from, message);
-        if (role != RaftRole.Follower && _state.Term > term)
-            EarlyElections.OnOvertaken(_state);
+        if (role == RaftRole.Follower || _state.Term == term)
+            return;
+        EarlyElections.OnOvertaken(_state);
+        if (role == RaftRole.Leader && message is not VoteRequest { IsTransfer: true }) // No voter ignores that one.
+            EarlyElections.OnDeposed(_state);
     }
 
     private void ReceiveOfAnyTerm(byte from, RaftMessage message)

@@ -1,3 +1,6 @@
+using Coordination.Raft.Members;
+using Coordination.Raft.Messages;
+
 namespace Coordination.Raft.Roles;
 
 /// <summary>
@@ -31,6 +34,21 @@ internal static class EarlyElections
     {
         if (state is { Leader: 0, Vote: 0 })
             StandSoon(state);
+    }
+
+    /// <summary>
+    /// Tells the other voters the term that has ended this member's leadership. Otherwise they would stay with it for
+    /// an election time-out, and ignore the candidate of that term.
+    /// </summary>
+    public static void OnDeposed(CoreState state)
+    {
+        if (state.Leader != 0)
+            return;
+        foreach (Member member in state.Members.Current.Members)
+        {
+            if (member.Id != state.Self && state.Members.Current.IsVoter(member.Id))
+                state.Promise(member.Id, new HeartbeatAnswer(state.Term, Round: 0));
+        }
     }
 
     /// <summary>Ends a shortened wait. This member would stand while its candidate still awaits other votes.</summary>

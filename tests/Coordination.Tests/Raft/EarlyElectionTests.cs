@@ -119,6 +119,24 @@ public sealed class EarlyElectionTests
         Assert.NotNull(world.Leader);
     }
 
+    [Fact]
+    public void A_deposed_leader_releases_its_followers_for_the_candidate()
+    {
+        var world = new RaftWorld(5);
+        world[1].Step(RaftInput.Campaign.Instance);
+        world.Settle();
+        world[2].Step(new RaftInput.PeerUnreachable(1));
+        world[2].Step(RaftInput.Campaign.Instance);
+        for (byte voter = 3; voter <= 4; voter++)
+            world[2].Step(new RaftInput.Receive(voter, new VoteAnswer(2, 3, IsPreVote: true, IsGranted: true)));
+        world.Settle();
+        Assert.Equal(RaftRole.Candidate, world[2].Core?.Role);
+
+        world.Tick(2);
+
+        Assert.Same(world[2], world.Leader);
+    }
+
     private bool StandsWithin(int ticks)
     {
         _core.Sent.Clear();

@@ -61,6 +61,9 @@ internal sealed class Exchanges(
 
     private long Now => Math.Max(1, time.GetTimestamp());
 
+    // The next call of a client would suspend the ensemble, but none has come.
+    private bool IsLongUnproven => _servesUntil != 0 && Now - _servesUntil > _patience / 2 && !ensemble.IsSuspended;
+
     /// <summary>
     /// Asks for new proofs. A leader asks all other members, and a follower asks its leader. A member that does not
     /// vote and has no leader asks all members, because their answer shows whether it was removed. A voter learns this
@@ -75,7 +78,9 @@ internal sealed class Exchanges(
             _leastApplied = Math.Max(_leastApplied, _history.Dequeue().Seen);
         _isEnsembleBusy = false;
         Settle();
-        if (core.Leader == 0 && core.Members.IsVoter(self))
+        if (IsLongUnproven)
+            TrySuspend(); // Its pings would otherwise keep sessions that it does not know, or cannot end.
+        if (core.Leader == 0 && core.IsVoter)
             return;
         PeerMessage.Ping ping = MakePing(core, now);
         bool follows = core.Leader != 0 && core.Leader != self;
@@ -202,7 +207,7 @@ internal sealed class Exchanges(
     /// <returns>False if the ensemble is too busy for that, or lacks entries. The proof must then wait.</returns>
     private bool TryServeUntil(long timestamp)
     {
-        if (_servesUntil != 0 && Now - _servesUntil > _patience / 2 && !ensemble.IsSuspended)
+        if (IsLongUnproven)
         {
             _missed = _seen;
             if (!TrySuspend() || Applied().Index < _missed)

@@ -2,6 +2,8 @@ using Coordination.Raft.Messages;
 using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Testing.Contracts;
+using Coordination.Tests.Ensemble;
+using Coordination.Transports;
 using Coordination.Transports.Raft.Peers;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -45,6 +47,30 @@ public sealed class MovedSessionTests
         await witness.CreateAsync("/more");
 
         Assert.InRange(await TimeToEndAsync(simulation, world, witness), Second, 10 * Second);
+        await StopAsync(world);
+    });
+
+    /// <summary>Its only client has died while it dialled, so no call finds the replica without a proof.</summary>
+    [Fact]
+    public Task A_session_that_has_moved_to_an_idle_replica_that_does_not_catch_up_ends() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte idle = (byte)(world.Leader % 3 + 1);
+        await using CoordinationClient witness = await world.ConnectAsync("witness", world.Leader);
+        await using BareConnection first = await ConnectAsync(simulation, world, world.Leader, default);
+        await first.SendAsync(new CreateRequest("/mine", default, Acl.Open, CreateMode.Ephemeral));
+
+        LetLag(world.Network, idle);
+        using (ITransportConnection second = world.TransportOf(idle).Open(new RecordingSink()))
+        {
+            second.Connect(new ConnectRequest(first.Session.Session, first.Session.Password, 40_000, default, false));
+            await world.PassAsync(200);
+        }
+
+        Assert.NotNull(first.Closed);
+        Assert.InRange(await TimeToEndAsync(simulation, world, witness), 40 * Second, 70 * Second);
         await StopAsync(world);
     });
 

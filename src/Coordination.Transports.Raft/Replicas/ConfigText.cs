@@ -58,9 +58,19 @@ internal static class ConfigText
 
         // ZooKeeper removes servers before it adds servers, so one in both lists stays.
         byte[] gone = [.. leaving.Except(wanted.Select(member => member.Id))];
+        if (request.NewMembers is not null)
+            wanted.RemoveAll(member => IsAsWritten(member, members));
         wanted.AddRange(gone.Select(id => new Member(id, default, MemberRoles.Leaving, "")));
         return wanted.Count > 0 ? null : "it names no server";
     }
+
+    /// <summary>
+    /// Whether a line only repeats how <see cref="Write"/> shows a member that still catches up for its vote. A client
+    /// that has edited another line must not make that member an observer.
+    /// </summary>
+    private static bool IsAsWritten(Member wanted, Membership members) =>
+        wanted.Roles == MemberRoles.Learner && members.TryFind(wanted.Id, out Member present)
+        && present.Roles == MemberRoles.Joining && present.Address == wanted.Address;
 
     private static string[] Split(string? list) =>
         list?.Split([',', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];

@@ -1,4 +1,6 @@
+using System.Text;
 using Coordination.Raft.Members;
+using Coordination.Requests;
 using Coordination.Transports.Raft.Replicas;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -49,6 +51,20 @@ public sealed class ReconfigPlanTests
 
         Assert.Equal([7, 8, 7, 3], steps.SelectMany(step => step).Select(member => member.Id));
         Assert.NotNull(ReconfigPlan.FindFault(members, [eighth]));
+    }
+
+    [Fact]
+    public void The_published_members_sent_back_take_no_vote_from_one_that_still_joins()
+    {
+        var members = new Membership([MemberOf(1, MemberRoles.Voter), MemberOf(2, MemberRoles.Joining)]);
+        string published = Encoding.UTF8.GetString(ConfigText.Write(members));
+
+        Assert.Null(ConfigText.Read(new ReconfigRequest(null, null, published, -1), members, out List<Member> all));
+        Assert.Null(ConfigText.Read(
+            new ReconfigRequest("server.2=host2:1:0:observer", null, null, -1), members, out List<Member> one));
+
+        Assert.Equal([(1, MemberRoles.Joining)], all.Select(member => ((int)member.Id, member.Roles)));
+        Assert.Equal([(2, MemberRoles.Learner)], one.Select(member => ((int)member.Id, member.Roles)));
     }
 
     private static int[] VotersAfter(int count, List<Member[]> steps)

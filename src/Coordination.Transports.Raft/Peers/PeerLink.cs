@@ -66,14 +66,15 @@ internal sealed class PeerLink(
     public bool IsConfigured { get; init; } = true;
 
     /// <summary>
-    /// Sets <see cref="Seen"/>. A changed address is tried next, because the old one of a pod is silent. That ends an
-    /// attempt to connect, but not an established connection.
+    /// Sets <see cref="Seen"/>. A changed address is tried next, because the old one of a pod is silent. The first
+    /// sighting counts only if it confirms a later one of the link's addresses: any other may be that of a proxy. A
+    /// change ends an attempt to connect, but not an established connection.
     /// </summary>
     public void OnDialled(Sighting seen)
     {
         Sighting? before = _seen;
         _seen = seen;
-        if (before is null || before.Address == seen.Address)
+        if (before is null ? !addresses.Skip(1).Contains(seen.Address) : before.Address == seen.Address)
             return;
         Volatile.Write(ref _movedAt, links.Time.GetTimestamp());
         if (_dialled is { } dialled && dialled != seen.Address)

@@ -67,6 +67,9 @@ internal sealed class RaftCore
     /// <summary>The configuration in force.</summary>
     public Membership Members => _state.Members.Current;
 
+    /// <summary>Whether the configuration in force has this replica as a voter, and not only its number.</summary>
+    public bool IsVoter => Members.IsVoter(_state.Self) && Members.Has(_state.Self, _state.Config.Incarnation);
+
     /// <summary>The newest configuration that is known to be committed.</summary>
     public Membership SettledMembers => _state.Members.Settled;
 

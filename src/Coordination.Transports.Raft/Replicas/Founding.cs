@@ -63,8 +63,9 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
         _greeting = new PeerMessage.Greeting(ChecksumOf(_seeds, tree), default, options.FeatureLevel);
         _incarnations.Add(own.ReplicaId, own.Incarnation);
 
-        // Restored data is meant for a new cluster. Joining the old one would silently drop it.
-        if (options.AutoJoin && tree is null)
+        // Restored data is meant for a new cluster. Joining the old one would silently drop it. A directory that has
+        // joined before is a member already, or it was removed before its first entry came.
+        if (options.AutoJoin && tree is null && !own.HasJoined)
         {
             RaftPeer self = options.Peers.First(peer => peer.Id == own.ReplicaId);
             MemberRoles role = self.IsObserver ? MemberRoles.Learner : MemberRoles.Joining;

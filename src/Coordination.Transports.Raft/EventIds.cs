@@ -61,4 +61,5 @@ internal static class EventIds
     public const int TickLowered = 5073;
     public const int ImportLogHasHole = 5074;
     public const int ImportLeftFileOut = 5075;
+    public const int RestoredBesideCluster = 5076;
 }

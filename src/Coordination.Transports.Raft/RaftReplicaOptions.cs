@@ -143,7 +143,7 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// <summary>
     /// Returns the replicas that a registry knows at present, if their addresses cannot be configured. Then
     /// <see cref="Peers"/> names only this replica, and the replicas 1 to <see cref="FounderCount"/> found the cluster.
-    /// An answer only says where to connect, so it may be partial, out of date, or different on each replica. The
+    /// An answer changes no members, so it may be partial, out of date, or different on each replica. The
     /// function is called every 2 s, and cancelled after 30 s. If it fails or is slow, a warning is logged, and the
     /// replica uses the addresses that it knows, also after a restart. Default: null.
     /// </summary>

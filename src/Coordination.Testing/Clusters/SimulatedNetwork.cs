@@ -171,6 +171,8 @@ internal sealed class SimulatedNetwork(Simulation simulation)
                 _members = members;
         }
 
+        public void ForgetMembers() => _members = null;
+
         public void Send(byte peer, PeerMessage message)
         {
             network.Sent?.Invoke(id, peer, message);

@@ -17,6 +17,12 @@ internal interface IPeers : IAsyncDisposable
     /// <summary>Sets the members to connect to.</summary>
     void Connect(Membership members);
 
+    /// <summary>Forgets the members, because those of another cluster may follow. Their addresses stay.</summary>
+    void ForgetMembers()
+    {
+        // A replica that runs alone has no routes.
+    }
+
     /// <summary>Sets the addresses at which discovery has found other replicas, each number once.</summary>
     void Suggest(IReadOnlyList<RaftPeer> found)
     {

@@ -50,13 +50,20 @@ internal abstract record PeerMessage
     /// </summary>
     /// <param name="Seeds">
     /// The checksum of the members in the sender's options and of the tree that the cluster begins with. It must be
-    /// equal on all founders.
+    /// equal on all founders. With it the sender agrees to found a cluster. Otherwise it is <see cref="NoFounding"/>.
     /// </param>
     /// <param name="Members">
     /// The members, in the format of <see cref="MembershipCodec"/>; empty without a cluster.
     /// </param>
     /// <param name="Level">As in <see cref="Ping"/>.</param>
-    public sealed record Greeting(uint Seeds, ReadOnlyMemory<byte> Members, byte Level) : PeerMessage;
+    public sealed record Greeting(uint Seeds, ReadOnlyMemory<byte> Members, byte Level) : PeerMessage
+    {
+        public const uint NoFounding = 0;
+
+        /// <summary>Returns the answer of a member.</summary>
+        public static Greeting Of(Membership members, byte level) =>
+            new(NoFounding, MembershipCodec.Encode(members), level);
+    }
 
     /// <summary>
     /// Asks the leader to add, change or remove a member. A replica that is no member may ask only for itself.

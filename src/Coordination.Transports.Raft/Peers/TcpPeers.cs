@@ -129,6 +129,15 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         }
     }
 
+    public void ForgetMembers()
+    {
+        lock (_gate)
+        {
+            _version = 0;
+            _routes = _routes.ToDictionary(route => route.Key, route => route.Value with { Member = default });
+        }
+    }
+
     /// <summary>
     /// A member with an address keeps its link, which tries the found address when it dials again. So a wrong answer
     /// breaks no connection. Any other replica gets a new link, as its certificate must have the found host name.

@@ -9,7 +9,8 @@ internal sealed partial class Founding
         [LoggerMessage(
             EventIds.MembersMissing,
             LogLevel.Warning,
-            "Replica {Self} waits for replicas {Missing}: a new cluster begins when all members have been started.")]
+            "Replica {Self} waits for replicas {Missing}: a new cluster begins when all members have been started. One "
+            + "that has heard of another cluster waits for that one, until it is restarted.")]
         public static partial void Waits(ILogger logger, byte self, string missing);
 
         [LoggerMessage(
@@ -31,5 +32,13 @@ internal sealed partial class Founding
             + "one lacks. If that directory is lost, remove the member and add it again, or start an empty directory "
             + "with AutoJoin.")]
         public static partial void IsAnother(ILogger logger, byte self, byte member);
+
+        [LoggerMessage(
+            EventIds.RestoredBesideCluster,
+            LogLevel.Warning,
+            "Replica {Self} waits: it has restored or imported data for a new cluster, but replica {Member} runs an "
+            + "existing one. Stop all members of that one, and fill their directories in the same way. To add this "
+            + "replica to the existing cluster would drop its data.")]
+        public static partial void HasOtherData(ILogger logger, byte self, byte member);
     }
 }

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
-/// Finds a cluster for a new replica, or founds one. The replica greets the others until all have greeted it, and they
+/// Finds a cluster for a new replica, or founds one. The replica greets the others until all founders agree, and they
 /// found the cluster together. If there is a cluster already, the replica waits until it is a member.
 /// </summary>
 internal sealed partial class Founding : IPeerReceiver, IDisposable
@@ -28,15 +28,11 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     private readonly Action<Exception> _fail;
     private readonly ILogger _logger;
     private readonly IWorkScheduler _scheduler;
-    private readonly Dictionary<byte, Guid> _incarnations = [];
+    private readonly Greetings _heard;
     private readonly JoinRequests? _requests; // Null if a member must add this replica.
     private readonly ITimer _timer;
     private int _greetings;
-    private bool _hasCluster;
-
-    // The members of an existing cluster that this replica does not belong to yet. They are greeted too: a member may
-    // not be in the options, and it can add only replicas that have greeted it.
-    private volatile Membership? _members;
+    private Membership? _connected; // The members that the connections know.
     private volatile Membership? _joined; // Set while this replica stores the tree that its cluster begins with.
     private volatile bool _isOver;
 
@@ -61,7 +57,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
         _logger = SteadyLogger.Apart<RaftReplica>(options.LoggerFactory);
         _scheduler = WorkScheduler.For(options.TimeProvider);
         _greeting = new PeerMessage.Greeting(ChecksumOf(_seeds, tree), default, options.FeatureLevel);
-        _incarnations.Add(own.ReplicaId, own.Incarnation);
+        _heard = new Greetings(own, _seeds);
 
         // Restored data is meant for a new cluster. Joining the old one would silently drop it. A directory that has
         // joined before is a member already, or it was removed before its first entry came.
@@ -78,17 +74,26 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     }
 
     /// <summary>Whether there is a cluster, which has not added this replica yet.</summary>
-    public bool IsApplicant => _members is not null && !_isOver;
+    public bool IsApplicant
+    {
+        get
+        {
+            lock (_gate)
+                return _heard.Cluster is not null && !_isOver;
+        }
+    }
+
+    private IReadOnlyList<RaftPeer> Discovered => _discovery?.Found ?? [];
 
     /// <summary>
     /// The checksum of the members in the options and of the tree that the cluster begins with. All founders must have
     /// the same.
     /// </summary>
     private static uint ChecksumOf(IEnumerable<RaftPeer> seeds, ZnodeTree? tree) =>
-        Checksum.Of(System.Text.Encoding.UTF8.GetBytes(
+        Math.Max(PeerMessage.Greeting.NoFounding + 1, Checksum.Of(System.Text.Encoding.UTF8.GetBytes(
             string.Join(',', seeds.OrderBy(seed => seed.Id).Select(seed =>
                 $"{seed.Id}={seed.Address}{(seed.IsObserver ? " observes" : "")}"))
-            + (tree is null ? "" : $" {tree.Digest:x}")));
+            + (tree is null ? "" : $" {tree.Digest:x}"))));
 
     public void OnMessage(ReplicaIdentity from, PeerMessage message)
     {
@@ -117,49 +122,77 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
             return;
         }
 
-        IEnumerable<byte> members = _members?.Members.ToArray().Select(member => member.Id) ?? [];
-        IEnumerable<byte> found = _discovery?.Found.Select(peer => peer.Id) ?? [];
-        foreach (byte id in _seeds.Select(seed => seed.Id).Union(members).Union(found))
-        {
-            if (id != _own.ReplicaId)
-                _peers.Send(id, _greeting);
-        }
-
-        if (_members is { } cluster)
-            _requests?.Send(cluster);
-        if (_seeds.Count == 1 && _greetings == 0) // Joining writes to the disk, and timers share this thread.
-            _scheduler.PostApart(new ActionWorkItem(() => Meet(_own, _greeting)));
-        if (++_greetings != GreetingsBeforeWarning)
-            return;
+        IReadOnlyList<RaftPeer> found = Discovered;
+        Membership? cluster;
+        PeerMessage.Greeting greeting;
         lock (_gate)
         {
-            if (_isOver || _hasCluster)
+            _heard.OnRound(found);
+            if (!_isOver && !_heard.HearsCluster)
+                Disconnect();
+            cluster = _heard.Cluster;
+            greeting = _heard.Agrees(found) ? _greeting : _greeting with { Seeds = PeerMessage.Greeting.NoFounding };
+        }
+
+        // A member of the cluster may not be in the options, and it can add only replicas that have greeted it.
+        IEnumerable<byte> members = cluster?.Members.ToArray().Select(member => member.Id) ?? [];
+        foreach (byte id in _seeds.Concat(found).Select(peer => peer.Id).Union(members))
+        {
+            if (id != _own.ReplicaId)
+                _peers.Send(id, greeting);
+        }
+
+        if (cluster is not null)
+            _requests?.Send(cluster);
+        if (_seeds.Count == 1 && _greetings == 0) // Joining writes to the disk, and timers share this thread.
+            _scheduler.PostApart(new ActionWorkItem(() => Meet(_own, greeting)));
+        if (++_greetings == GreetingsBeforeWarning)
+            Warn(found);
+    }
+
+    /// <summary>
+    /// Lets the connections forget the members. They refuse a new directory at the address of a member, and this
+    /// replica must hear those to find that the cluster is gone.
+    /// </summary>
+    private void Disconnect()
+    {
+        if (_connected is not null)
+            _peers.ForgetMembers();
+        _connected = null;
+    }
+
+    private void Warn(IReadOnlyList<RaftPeer> found)
+    {
+        lock (_gate)
+        {
+            if (_isOver || _heard.Cluster is not null || _heard.Missing is not { Length: > 0 } missing)
                 return;
-            byte[] missing = [.. _seeds.Select(seed => seed.Id).Where(id => !_incarnations.ContainsKey(id))];
             Log.Waits(_logger, _own.ReplicaId, string.Join(", ", missing));
-            if (_discovery is not null && missing.Except(found).ToArray() is { Length: > 0 } unnamed)
+            byte[] unnamed = [.. missing.Except(found.Select(peer => peer.Id))];
+            if (_discovery is not null && unnamed.Length > 0)
                 Log.Unnamed(_logger, _own.ReplicaId, string.Join(", ", unnamed));
         }
     }
 
     /// <summary>
-    /// Handles the greeting of another replica without a cluster. When all have greeted, they are the founders.
+    /// Handles the greeting of another replica without a cluster. When all founders agree, the cluster begins.
     /// </summary>
     private void Meet(ReplicaIdentity other, PeerMessage.Greeting greeting)
     {
         Membership? founders = null;
         lock (_gate)
         {
-            if (_isOver || _hasCluster || !IsFounder(other))
-                return; // It may be added later.
-            _incarnations[other.ReplicaId] = other.Incarnation;
-            if (!IsFounder(_own))
+            if (_isOver)
                 return;
+            _heard.OnNewcomer(other, agrees: greeting.Seeds == _greeting.Seeds);
+            bool areFounders = _heard.IsFounder(other.ReplicaId) && _heard.IsFounder(_own.ReplicaId);
+            if (greeting.Seeds == PeerMessage.Greeting.NoFounding || !areFounders || _heard.Cluster is not null)
+                return; // One of the two may be added later.
             _isOver = greeting.Seeds != _greeting.Seeds;
-            if (!_isOver && _incarnations.Count < _seeds.Count)
+            if (!_isOver && (_heard.Missing.Length > 0 || !_heard.Agrees(Discovered)))
                 return;
             if (!_isOver)
-                founders = Founders.Of([.. _seeds.Select(MemberOf)], _tree);
+                founders = Founders.Of(_heard.ToMembers(), _tree);
         }
 
         if (founders is not null)
@@ -177,10 +210,8 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     private void Answer(ReplicaIdentity other, PeerMessage.Greeting greeting, Membership members)
     {
         if (greeting.Members.IsEmpty && members.Has(other.ReplicaId, other.Incarnation))
-            _peers.Send(other.ReplicaId, new PeerMessage.Greeting(0, MembershipCodec.Encode(members), _greeting.Level));
+            _peers.Send(other.ReplicaId, PeerMessage.Greeting.Of(members, _greeting.Level));
     }
-
-    private bool IsFounder(ReplicaIdentity replica) => _seeds.Any(seed => seed.Id == replica.ReplicaId);
 
     private string DescribeSeeds() => _discovery is null
         ? string.Join(", ", _seeds.Select(seed => $"{seed.Id}={seed.Address}"))
@@ -213,17 +244,20 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     /// <summary>Waits until an existing cluster has added this replica.</summary>
     private void Await(Membership members, ReplicaIdentity member)
     {
-        if (_members is not { } known || known.Version < members.Version)
+        bool isNews;
+        lock (_gate)
         {
-            _members = members;
-            _peers.Connect(members);
+            isNews = _heard.Cluster is null;
+            _heard.OnCluster(member.ClusterId, members);
+            if (!_isOver && _heard.Cluster is { } cluster && cluster != _connected)
+                _peers.Connect(_connected = cluster);
         }
 
-        bool isNews = !_hasCluster;
-        _hasCluster = true;
         if (!isNews || _requests is not null)
             return;
-        if (members.TryFind(_own.ReplicaId, out _))
+        if (_tree is not null)
+            Log.HasOtherData(_logger, _own.ReplicaId, member.ReplicaId);
+        else if (members.TryFind(_own.ReplicaId, out _))
             Log.IsAnother(_logger, _own.ReplicaId, member.ReplicaId);
         else
             Log.IsNoMember(_logger, _own.ReplicaId, member.ReplicaId);
@@ -236,6 +270,8 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
             if (_isOver)
                 return;
             _isOver = true;
+            if (cluster != _heard.ClusterId)
+                Disconnect();
         }
 
         if (_tree is null)
@@ -248,7 +284,4 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
         _joined = members;
         _scheduler.PostApart(new ActionWorkItem(() => _found(cluster, members)));
     }
-
-    private Member MemberOf(RaftPeer seed) => new(
-        seed.Id, _incarnations[seed.Id], seed.IsObserver ? MemberRoles.Learner : MemberRoles.Voter, seed.Address);
 }

@@ -11,7 +11,7 @@ internal static class NamedPeers
 {
     /// <summary>
     /// The founders of a new cluster. With discovery they are the first numbers, without addresses: no answer of the
-    /// application has a part in the founding, so different answers cannot found different clusters. Each member
+    /// application chooses a founder, so different answers cannot found different clusters. Each member
     /// reports its address afterwards, like one that has moved.
     /// </summary>
     public static IReadOnlyList<RaftPeer> Founders(RaftReplicaOptions options) => options.FindPeers is null

@@ -7,7 +7,7 @@ namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>
 /// Calls <see cref="RaftReplicaOptions.FindPeers"/> for as long as the replica runs, and tells the connections where to
-/// dial. An answer decides nothing else, and nothing waits for one. So it may be late, partial or wrong.
+/// dial. An answer changes no members, and nothing waits for one. So it may be late, partial or wrong.
 /// </summary>
 internal sealed partial class PeerDiscovery : IDisposable
 {

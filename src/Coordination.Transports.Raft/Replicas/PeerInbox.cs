@@ -142,5 +142,5 @@ internal sealed class PeerInbox(
         }
     }
 
-    private PeerMessage.Greeting Members() => new(0, MembershipCodec.Encode(roster.Settled), levels.Own);
+    private PeerMessage.Greeting Members() => PeerMessage.Greeting.Of(roster.Settled, levels.Own);
 }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
+using Coordination.Tests.Ensemble;
 using Coordination.Tests.Transports.Tcp.Tls;
 using Coordination.Transports.Raft;
 
@@ -91,13 +92,42 @@ public sealed class RaftMemberTests : IDisposable
         await replicas[1].DisposeAsync();
     }
 
-    private RaftReplica Start(RaftPeer member, RaftPeer[] members, string? folder = null, bool autoJoin = false) =>
+    [Fact]
+    public async Task Members_that_are_emptied_one_after_another_found_a_new_cluster()
+    {
+        RaftReplica[] replicas = [.. Founders.Select(member => Start(member, Founders))];
+        await using (CoordinationClient before = await CoordinationClient.ConnectAsync(replicas[2].Transport))
+            await before.CreateAsync("/old");
+
+        foreach ((int index, RaftPeer member) in Founders.Index())
+        {
+            var waits = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            var log = new RecordingLogger { Told = id => _ = id == EventIds.OtherDirectory && waits.TrySetResult() };
+            await replicas[index].DisposeAsync();
+            replicas[index] = Start(member, Founders, $"empty {member.Id}", log: log);
+            if (member != Founders[^1])
+                await waits.Task;
+        }
+
+        foreach (RaftReplica replica in replicas)
+        {
+            await using CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport);
+            Assert.Null(await client.ExistsAsync("/old"));
+        }
+
+        foreach (RaftReplica replica in replicas)
+            await replica.DisposeAsync();
+    }
+
+    private RaftReplica Start(
+        RaftPeer member, RaftPeer[] all, string? folder = null, bool autoJoin = false, RecordingLogger? log = null) =>
         RaftReplica.Start(new RaftReplicaOptions
         {
+            LoggerFactory = log ?? new RecordingLogger(),
             AutoJoin = autoJoin,
             Directory = Path.Combine(_directory, folder ?? $"{member.Id}"),
             Replica = member.Id,
-            Peers = members,
+            Peers = all,
             PeerSecret = _tls is null ? "secret" : null,
             PeerTls = _tls,
         });

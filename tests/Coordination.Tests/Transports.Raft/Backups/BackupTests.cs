@@ -208,6 +208,33 @@ public sealed class BackupTests
             await replica.DisposeAsync();
     });
 
+    /// <summary>Replica 3 gets the greeting with the other data while it still waits for the old cluster.</summary>
+    [Fact]
+    public Task Emptied_members_found_no_cluster_with_one_that_has_it() => Simulation.RunAsync(6, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte[] backup = await SaveAsync(world.Replicas[1]);
+        await world.StopAsync(2, isLost: true);
+        await world.StopAsync(3, isLost: true);
+        world.Start(3, 1, 2, 3);
+        await world.PassAsync(1_000);
+        await world.StopAsync(1, isLost: true);
+        var restored = new ReplicaUnderTest(simulation, 1, life: 9);
+        await RestoreAsync(restored.Disk, backup);
+        await using RunningReplica first = restored.Start(world.Network.Connect(1), MemberWorld.Peers(1, 2, 3));
+        await world.PassAsync(3_000);
+
+        world.CutOff(1);
+        world.Network.Cut(1, 2);
+        world.Network.Cut(2, 1);
+        world.Start(2, 1, 2, 3);
+        await world.PassAsync(3_000);
+
+        Assert.All(world.Replicas.Values, replica => Assert.Null(replica.Members));
+        await world.StopAllAsync();
+    });
+
     [Fact]
     public Task The_first_start_may_end_at_any_step() => Simulation.RunAsync(5, async simulation =>
     {

@@ -27,6 +27,8 @@ internal sealed class AddressedPeers(IPeers inner) : IPeers, IPeerReceiver
         inner.Connect(members);
     }
 
+    public void ForgetMembers() => inner.ForgetMembers();
+
     public void Suggest(IReadOnlyList<RaftPeer> found) => _found = found;
 
     public void Send(byte peer, PeerMessage message)

@@ -215,7 +215,7 @@ public sealed class AutoJoinTests
         await world.PassAsync(15_000);
 
         Assert.Null(third.Members);
-        Assert.Contains(restored.Log.Lines, line => line.Id == EventIds.OtherDirectory);
+        Assert.Contains(restored.Log.Lines, line => line.Id == EventIds.RestoredBesideCluster);
         await third.DisposeAsync();
         await world.StopAllAsync();
     });

@@ -98,6 +98,44 @@ public sealed class DiscoveryTests
         await world.StopAllAsync();
     });
 
+    /// <summary>The first has heard of the cluster before the second starts, or both start together.</summary>
+    [Theory, InlineData(0), InlineData(5_000)]
+    public Task Founders_that_have_lost_their_directories_found_no_second_cluster(int apartMs) =>
+        Simulation.SweepAsync(TestScale.Cases(10, quick: 5), async simulation =>
+    {
+        var world = new MemberWorld(simulation) { FounderCount = 2, Registry = (_, _) => Answer(1, 2, 3, 4, 5) };
+        Start(world, 1, 2, 3, 4, 5);
+        await world.PassAsync(3_000);
+        for (byte id = 3; id <= 5; id++)
+            await world.AddAsync(id, over: 1);
+        await world.PassAsync(1_000);
+        await world.StopAsync(1, isLost: true);
+        await world.StopAsync(2, isLost: true);
+
+        Start(world, 1);
+        await world.PassAsync(apartMs);
+        Start(world, 2);
+        await world.PassAsync(5_000);
+
+        Assert.All(world.Replicas.Values.Take(2), replica => Assert.Null(replica.Members));
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_dead_replica_in_the_answer_delays_the_founding_by_two_seconds() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { FounderCount = 2, Registry = (_, _) => Answer(1, 2, 9) };
+        Start(world, 1, 2);
+
+        await world.PassAsync(1_900);
+        Assert.Empty(world.VotersOf(1));
+        await world.PassAsync(600);
+
+        Assert.Equal([1, 2], world.VotersOf(1));
+        await world.StopAllAsync();
+    });
+
     [Fact]
     public Task Founders_that_count_differently_found_nothing() => Simulation.RunAsync(1, async simulation =>
     {

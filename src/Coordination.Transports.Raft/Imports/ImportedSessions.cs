@@ -20,11 +20,13 @@ internal sealed class ImportedSessions
 
     public void Close(long session) => _timeouts.Remove(session);
 
+    public bool IsOpen(long session) => _timeouts.ContainsKey(session);
+
     /// <summary>Notes that a session owns a znode.</summary>
     public void Own(long session) => _owners.Add(session);
 
     /// <summary>The sessions that own a znode but are not open.</summary>
-    public long[] WithoutTimeout() => [.. _owners.Where(owner => !_timeouts.ContainsKey(owner))];
+    public long[] WithoutTimeout() => [.. _owners.Where(owner => !IsOpen(owner))];
 
     /// <summary>Adds all open sessions to a table. New sessions get ids that none of the imported ones had.</summary>
     public void MoveTo(SessionTable table)

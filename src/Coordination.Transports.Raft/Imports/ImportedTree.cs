@@ -225,7 +225,9 @@ internal sealed class ImportedTree(ulong pathSeed)
     private Znode Make(
         ReadOnlySpan<char> name, in ZnodeContent content, ulong hash, int parentSlot, int acl, in PersistedStat stat)
     {
-        (ZnodeKind kind, long owner) = OwnerCodes.Read(stat.Owner);
+        // A session of server 255 can look like a time to live. ZooKeeper allows that number only without such znodes.
+        (ZnodeKind kind, long owner) =
+            _sessions.IsOpen(stat.Owner) ? (ZnodeKind.Ephemeral, stat.Owner) : OwnerCodes.Read(stat.Owner);
         if (kind == ZnodeKind.Ephemeral)
             _sessions.Own(owner);
         var header = new ZnodeHeader(hash, parentSlot, acl, stat.Czxid, stat.CtimeMs)

@@ -30,6 +30,20 @@ public sealed class OddSnapshotTests : IDisposable
         Assert.Equal(Acl.ReadOnly, (await client.GetAclAsync("/zookeeper/config")).Acl);
     }
 
+    /// <summary>The server has started a minute after its machine, so the id has the bits of a time to live.</summary>
+    [Fact]
+    public async Task A_znode_of_a_session_of_server_255_stays_ephemeral()
+    {
+        const long session = (255L << 56) | (60_000L << 16);
+        _files.Sessions.Add(session);
+        _files.Znodes.Add(new("/lock", Owner: session));
+
+        await using RaftReplica replica = Import();
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport);
+
+        Assert.Equal(new SessionId(session), (await client.GetAsync("/lock")).Stat.EphemeralOwner);
+    }
+
     [Fact]
     public async Task A_missing_acl_comes_from_the_log_or_else_allows_nothing()
     {

@@ -21,6 +21,9 @@ internal sealed class ZooKeeperFiles : IDisposable
     public List<Stored> Znodes { get; } =
         [new(""), new("/zookeeper"), new("/zookeeper/config"), new("/zookeeper/quota")];
 
+    /// <summary>The sessions of the snapshot. Each has a time-out of 30 s.</summary>
+    public List<long> Sessions { get; } = [];
+
     public string Folder { get; } = Directory.CreateTempSubdirectory("coordination-zookeeper-").FullName;
 
     public string LogPath => Path.Combine(Folder, "log.1");
@@ -33,8 +36,11 @@ internal sealed class ZooKeeperFiles : IDisposable
 
     public void WriteSnapshot()
     {
-        // A header with an id, no session and no ACL.
-        List<byte> file = [.. "ZKSN"u8, .. Int32(2), .. Int64(-1), .. Int32(0), .. Int32(0)];
+        // A header with an id, the sessions, and no ACL.
+        List<byte> file = [.. "ZKSN"u8, .. Int32(2), .. Int64(-1), .. Int32(Sessions.Count)];
+        foreach (long session in Sessions)
+            file.AddRange([.. Int64(session), .. Int32(30_000)]);
+        file.AddRange(Int32(0));
         foreach (Stored znode in Znodes)
         {
             byte[] stat = [.. new byte[44], .. Int64(znode.Owner), .. Int64(znode.Pzxid)];

@@ -22,6 +22,9 @@ internal sealed class Ballot
             (isGranted ? _granted : _refused).Add(voter);
     }
 
+    /// <summary>Lets the next answer of a member count, if it has refused.</summary>
+    public void ForgetRefusalOf(byte voter) => _refused.Remove(voter);
+
     public bool HasAnswerOf(byte voter) => _granted.Contains(voter) || _refused.Contains(voter);
 
     public bool HasAnswersOfQuorum(Membership members) =>

@@ -108,8 +108,11 @@ internal static class Elections
         bool isAsked = answer.IsPreVote
             ? state.Role == RaftRole.PreCandidate && answer.Campaign == state.Term + 1
             : (state.Role == RaftRole.Candidate || IsLate(state, answer)) && answer.Campaign == state.Term;
-        if (isAsked)
-            Count(state, answer.IsPreVote ? state.PreVotes : state.Ballot, from, answer.IsGranted);
+        if (!isAsked)
+            return;
+        if (answer.IsPreVote)
+            state.PreVotes.ForgetRefusalOf(from); // It may have answered an earlier request, with a shorter log.
+        Count(state, answer.IsPreVote ? state.PreVotes : state.Ballot, from, answer.IsGranted);
     }
 
     /// <summary>

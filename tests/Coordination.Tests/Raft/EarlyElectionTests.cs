@@ -119,6 +119,19 @@ public sealed class EarlyElectionTests
         Assert.NotNull(world.Leader);
     }
 
+    /// <summary>The member has asked twice: before and after it read the last entry of its dead leader.</summary>
+    [Fact]
+    public void A_granted_pre_vote_replaces_the_refusal_of_an_earlier_request()
+    {
+        _core.Step(RaftInput.Campaign.Instance);
+        _core.Receive(2, new VoteAnswer(1, 2, IsPreVote: true, IsGranted: false));
+
+        for (byte voter = 2; voter <= 3; voter++)
+            _core.Receive(voter, new VoteAnswer(1, 2, IsPreVote: true, IsGranted: true));
+
+        Assert.Equal(RaftRole.Candidate, _core.Core.Role);
+    }
+
     [Fact]
     public void A_deposed_leader_releases_its_followers_for_the_candidate()
     {

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Coordination.Transports.Raft.Replicas;
@@ -43,6 +44,7 @@ internal sealed class PeerLink(
     private long _waiting;
     private long _refusedAt;
     private volatile Sighting? _seen;
+    private volatile StrongBox<Guid>? _met;
     private string _address = addresses[0];
     private int _turn;
     private int _losses;
@@ -97,6 +99,9 @@ internal sealed class PeerLink(
 
     /// <summary>Whether exactly these addresses were configured.</summary>
     public bool HasAddresses(string[] wanted) => IsConfigured && addresses.SequenceEqual(wanted);
+
+    /// <summary>Whether the latest connection has led to this replica, and that had a cluster.</summary>
+    public bool HasMet(ReplicaIdentity replica) => _met?.Value == replica.Incarnation;
 
     /// <summary>Lets the next message use a new connection.</summary>
     public void Renew() => Volatile.Write(ref _isDoubted, true);
@@ -167,8 +172,8 @@ internal sealed class PeerLink(
         PeerHello self = links.Self();
         _hasDialledBeforeJoining = !self.Replica.HasJoined;
         _stream = IsConfigured && addresses.Contains(_address)
-            ? links.Security.Dial(socket, self, peer, _address, isStranger: OnNewReplica)
-            : links.Security.Dial(socket, self, peer, addresses[0], IsKnown, OnNewReplica);
+            ? links.Security.Dial(socket, self, peer, _address, isStranger: OnMet)
+            : links.Security.Dial(socket, self, peer, addresses[0], IsKnown, OnMet);
         socket.Blocking = false; // The link only writes from here on, and must not block other actors.
         (_refusedAt, _dialled) = (0, null);
         _turn = turn; // The address works, so the next connection tries it first.
@@ -186,9 +191,15 @@ internal sealed class PeerLink(
         certificate.RawDataMemory.Span.SequenceEqual(_seen?.Certificate)
         || (_address == links.Discovered(peer) && certificate.MatchesHostname(PeerAddress.HostOf(_address)));
 
-    /// <summary>Reports where a replica without a cluster answers. Returns whether it is a stranger.</summary>
-    private bool OnNewReplica(ReplicaIdentity other)
+    /// <summary>
+    /// Notes the replica that answers, and returns whether it is refused. A stranger with a cluster is accepted: it may
+    /// have replaced the member, unknown to this replica.
+    /// </summary>
+    private bool OnMet(ReplicaIdentity other)
     {
+        _met = other.HasJoined ? new StrongBox<Guid>(other.Incarnation) : null;
+        if (other.HasJoined)
+            return false;
         links.Reached?.Invoke(other, _address);
         return links.IsStranger(other);
     }

@@ -27,7 +27,7 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
     /// <param name="peer">The number of the other replica.</param>
     /// <param name="address">The address of the other replica. The certificate must name its host.</param>
     /// <param name="isKnown">Whether a certificate need not name that host; null if each must.</param>
-    /// <param name="isStranger">Whether a replica is not the member with its number; null to accept each.</param>
+    /// <param name="isStranger">Whether the replica is a new one in place of the member; null to accept each.</param>
     /// <exception cref="IOException">
     /// The other side is not the expected replica, or one side could not authenticate itself.
     /// </exception>
@@ -40,9 +40,8 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
             stream = Secure(stream, secured => secured.AuthenticateAsClient(OptionsFor(tls, address, isKnown)));
         try
         {
-            // A stranger with a cluster may have replaced the member, unknown to this replica.
             ReplicaIdentity other = PeerHandshake.Dial(stream, self, peer, secret, Accepted).Replica;
-            if (!other.HasJoined && isStranger?.Invoke(other) == true)
+            if (isStranger?.Invoke(other) == true)
                 throw new IOException($"a new replica {peer} answers there, not the member with its directory");
             return stream;
         }

@@ -170,7 +170,9 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         PeerLink? link = null;
         lock (_gate)
         {
-            if (_routes.TryGetValue(stranger.ReplicaId, out Route? route) && route.LeadsTo(stranger))
+            // A replica keeps one connection from each other one, so two links to it would close each other's.
+            if (_routes.TryGetValue(stranger.ReplicaId, out Route? route)
+                && (route.LeadsTo(stranger) || route.Link.HasMet(stranger)))
                 link = route.Link;
             else if (_strangers.TryGetValue(stranger.ReplicaId, out var known)
                 && known.Incarnation == stranger.Incarnation)

@@ -91,6 +91,28 @@ public sealed class NamesakeTests
         Assert.True(heard.First.IsCompleted);
     }
 
+    /// <summary>It has replaced the member while the first was away, and leads.</summary>
+    [Fact]
+    public async Task With_a_cluster_it_gets_messages_and_answers_over_one_connection()
+    {
+        await using TcpPeers first = StartFirst();
+        var heard = new RecordingReceiver();
+        await using TcpPeers successor = Start(_members, 2, heard, cluster: Guid.NewGuid());
+        successor.Send(1, Ping);
+        await _atFirst.NextMessageAsync();
+
+        for (int turn = 0; turn < 10; turn++)
+        {
+            first.Send(2, Ping);
+            await heard.NextMessageAsync();
+            first.Answer(_atFirst.Sender, Ping);
+            await heard.NextMessageAsync();
+        }
+
+        await _atFirst.NextConnectionAsync();
+        Assert.False(_atFirst.NextConnectionAsync().IsCompleted);
+    }
+
     private TcpPeers StartFirst()
     {
         TcpPeers first = Start(_members, 1, _atFirst);
@@ -106,11 +128,11 @@ public sealed class NamesakeTests
         return namesake;
     }
 
-    private TcpPeers Start(RaftPeer[] members, byte id, IPeerReceiver receiver)
+    private TcpPeers Start(RaftPeer[] members, byte id, IPeerReceiver receiver, Guid cluster = default)
     {
         var options = new RaftReplicaOptions { Replica = id, Peers = members, TimeProvider = _time };
         var peers = new TcpPeers(options, NullLogger.Instance) { Patience = TimeSpan.FromMinutes(1) };
-        var identity = new ReplicaIdentity(id, Guid.NewGuid(), default);
+        var identity = new ReplicaIdentity(id, Guid.NewGuid(), cluster);
         peers.Start(receiver, () => identity);
         return peers;
     }

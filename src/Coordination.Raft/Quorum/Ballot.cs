@@ -15,7 +15,7 @@ internal sealed class Ballot
         _refused.Clear();
     }
 
-    /// <summary>Counts a vote. Only the first answer of a member counts.</summary>
+    /// <summary>Counts a vote. A member that has answered does not count again.</summary>
     public void Add(byte voter, bool isGranted)
     {
         if (!HasAnswerOf(voter))

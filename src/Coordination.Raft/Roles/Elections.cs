@@ -110,8 +110,10 @@ internal static class Elections
             : (state.Role == RaftRole.Candidate || IsLate(state, answer)) && answer.Campaign == state.Term;
         if (!isAsked)
             return;
-        if (answer.IsPreVote)
-            state.PreVotes.ForgetRefusalOf(from); // It may have answered an earlier request, with a shorter log.
+
+        // A refusal may have answered an earlier request, with a shorter log. That of a higher number may be for a tie.
+        if (answer.IsPreVote && from < state.Self)
+            state.PreVotes.ForgetRefusalOf(from);
         Count(state, answer.IsPreVote ? state.PreVotes : state.Ballot, from, answer.IsGranted);
     }
 

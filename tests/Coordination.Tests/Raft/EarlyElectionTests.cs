@@ -119,17 +119,20 @@ public sealed class EarlyElectionTests
         Assert.NotNull(world.Leader);
     }
 
-    /// <summary>The member has asked twice: before and after it read the last entry of its dead leader.</summary>
-    [Fact]
-    public void A_granted_pre_vote_replaces_the_refusal_of_an_earlier_request()
+    /// <summary>
+    /// The member has asked twice: before and after it read the last entry of its dead leader. A member with a higher
+    /// number refuses for a tie, and stands itself.
+    /// </summary>
+    [Theory, InlineData(1, true), InlineData(3, false)]
+    public void A_granted_pre_vote_replaces_the_refusal_of_a_lower_number(byte voter, bool counts)
     {
-        _core.Step(RaftInput.Campaign.Instance);
-        _core.Receive(2, new VoteAnswer(1, 2, IsPreVote: true, IsGranted: false));
+        RaftReplica second = new RaftWorld(3)[2];
+        second.Step(RaftInput.Campaign.Instance);
 
-        for (byte voter = 2; voter <= 3; voter++)
-            _core.Receive(voter, new VoteAnswer(1, 2, IsPreVote: true, IsGranted: true));
+        second.Step(new RaftInput.Receive(voter, new VoteAnswer(1, 2, IsPreVote: true, IsGranted: false)));
+        second.Step(new RaftInput.Receive(voter, new VoteAnswer(1, 2, IsPreVote: true, IsGranted: true)));
 
-        Assert.Equal(RaftRole.Candidate, _core.Core.Role);
+        Assert.Equal(counts ? RaftRole.Candidate : RaftRole.PreCandidate, second.Core?.Role);
     }
 
     [Fact]

@@ -209,6 +209,9 @@ internal sealed class CoreActor(
             case PeerMessage.Change own when own.Wanted.Id == peer && !core.Members.Has(peer, own.Wanted.Incarnation):
                 changes.Admit(core, own);
                 break;
+            case PeerMessage.Change { Basis: PeerMessage.Change.AnyVersion } move when move.Wanted.Id == peer:
+                changes.Ask(core, parts.Peers, move); // The member may not know the leader, which cannot reach it.
+                break;
             case PeerMessage.Change change:
                 changes.Take(core, change);
                 break;

@@ -38,6 +38,9 @@ internal sealed partial class MemberChanges(
     /// <summary>The members that an empty directory may replace. Only the core's thread uses this.</summary>
     public LostMembers Lost { get; } = new(roster.Self.ReplicaId);
 
+    /// <summary>The numbers of the replicas in the options.</summary>
+    public required byte[] Named { get; init; }
+
     /// <summary>Requests a change, and returns when it is done. Any thread may call this.</summary>
     public async ValueTask WantAsync(Member wanted, CancellationToken cancellationToken)
     {
@@ -174,7 +177,8 @@ internal sealed partial class MemberChanges(
         }
     }
 
-    private void Ask(RaftCore core, IPeers peers, PeerMessage.Change change)
+    /// <summary>Passes a change to the leader, if one is known.</summary>
+    public void Ask(RaftCore core, IPeers peers, PeerMessage.Change change)
     {
         if (core.Role == RaftRole.Leader)
             Take(core, change);
@@ -182,7 +186,8 @@ internal sealed partial class MemberChanges(
             peers.Send(core.Leader, change);
     }
 
-    // The leader may be unable to reach this replica before the change. Then any member may be the leader.
+    // The leader may be unable to reach this replica before the change. Then any replica may be the leader, also one
+    // that was added while this one was away.
     private void Announce(RaftCore core, IPeers peers, Member self)
     {
         var move = new PeerMessage.Change(PeerMessage.Change.AnyVersion, self);
@@ -192,10 +197,10 @@ internal sealed partial class MemberChanges(
             return;
         }
 
-        foreach (byte voter in core.Members.Voters)
+        foreach (byte id in core.Members.Members.ToArray().Select(member => member.Id).Union(Named))
         {
-            if (voter != roster.Self.ReplicaId)
-                peers.Send(voter, move);
+            if (id != roster.Self.ReplicaId)
+                peers.Send(id, move);
         }
     }
 

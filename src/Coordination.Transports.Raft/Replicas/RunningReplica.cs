@@ -283,7 +283,10 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         _roster.Recall([.. restored.EarlierMembers, restored.Header.Members], recovered.Entries);
         string address = _options.Peers.FirstOrDefault(peer => peer.Id == _options.Replica)?.Address ?? "";
         ILogger apart = SteadyLogger.AlwaysApart(_logger, _scheduler);
-        var changes = new MemberChanges(_roster, address, TicksOfSilence, _scheduler, OnRemoved, apart);
+        var changes = new MemberChanges(_roster, address, TicksOfSilence, _scheduler, OnRemoved, apart)
+        {
+            Named = [.. _options.Peers.Select(peer => peer.Id)],
+        };
         _calls.Begin(changes);
         if (!IsAlone)
             new Reconfigurer(_calls, _roster, Ensemble, time).Serve(_standing, _options.AllowReconfiguration);

@@ -143,6 +143,36 @@ public sealed class JoiningMemberTests
         await world.StopAllAsync();
     });
 
+    /// <summary>Its options lack the leader, or no member that its log names runs.</summary>
+    [Theory, InlineData(false), InlineData(true)]
+    public Task A_moved_member_is_found_by_a_voter_that_it_does_not_know(bool areOthersGone) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await world.StopAsync(3);
+        world.Start(4, 1, 2, 3, 4);
+        await world.AddAsync(4, over: 1);
+        await world.RemoveAsync(1, over: 2);
+        await world.StopAsync(1);
+        while (world.Replicas[4].Ensemble.Mode != "leader")
+        {
+            await world.Replicas[2].HandOverAsync();
+            await world.PassAsync(100);
+        }
+
+        if (areOthersGone)
+            await world.StopAsync(2);
+        bool hasDialled = false;
+        world.Network.Sent = (from, to, _) => hasDialled |= (from, to) == (3, 4);
+        world.Network.Loses = (to, _) => to == 3 && !hasDialled;
+        world.Start(3, [new RaftPeer(3, "a:1"), .. areOthersGone ? MemberWorld.Peers(4) : MemberWorld.Peers(1, 2)]);
+        await world.PassAsync(5_000);
+
+        Assert.Equal("a:1", world.Replicas[4].Members?.Members.ToArray().Single(member => member.Id == 3).Address);
+        await world.StopAllAsync();
+    });
+
     [Fact]
     public Task A_new_member_that_spells_its_address_differently_keeps_its_spelling() =>
         Simulation.SweepAsync(10, async simulation =>

@@ -65,7 +65,6 @@ internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience, ILogg
 
         _countingSince = time.GetTimestamp();
         _proposed.Clear();
-        _stranded.OnLeading();
     }
 
     /// <summary>Notes that a snapshot has replaced the tree. It may contain new attachments.</summary>

@@ -11,7 +11,8 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <remarks>
 /// A replica has probably restarted if its connection breaks, and it then reports that it serves nobody. A session that
 /// no client has resumed between two restarts is moved, and expires on the leader as any other. A wrong guess may move
-/// a session that has a client. That only makes the client reconnect. A new leader counts the restarts anew.
+/// a session that has a client. That only makes the client reconnect. The count outlasts a term: if the
+/// majority needs the replica, each of its restarts costs an election.
 /// </remarks>
 /// <param name="logger">Is told of moved sessions.</param>
 internal sealed partial class StrandedSessions(ILogger logger)
@@ -60,18 +61,10 @@ internal sealed partial class StrandedSessions(ILogger logger)
         }
     }
 
-    /// <summary>Forgets the restarts in earlier terms.</summary>
-    public void OnLeading()
-    {
-        _sessions.Clear();
-        lock (_gate)
-            _restarted.Clear();
-    }
-
     /// <summary>Moves the sessions that are stranded. A leader calls it with every tick.</summary>
     public void MoveTo(CoordinationEnsemble ensemble)
     {
-        while (TryTakeRestarted(out byte replica))
+        while (!ensemble.IsSuspended && TryTakeRestarted(out byte replica))
         {
             SessionRecord[] present = ensemble.SessionsOf(replica);
             HashSet<(SessionId, int)> earlier = _sessions.GetValueOrDefault(replica, []);

@@ -212,6 +212,30 @@ public sealed class CutOffReplicaTests
         await world.StopAllAsync();
     });
 
+    /// <summary>The majority needs the member, so each of its restarts begins a term.</summary>
+    [Fact]
+    public Task Repeated_restarts_beside_a_dead_member_do_not_keep_the_session_of_a_dead_client() =>
+        Simulation.SweepAsync(3, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte staying = world.Leader;
+        byte served = (byte)(staying % 3 + 1);
+        await world.StopAsync((byte)(served % 3 + 1));
+        await (await world.ConnectBareAsync(served)).DisposeAsync();
+
+        for (int round = 0; round < 10; round++)
+        {
+            await world.StopAsync(served);
+            await world.PassAsync(2_000);
+            world.Start(served, 1, 2, 3);
+            await world.PassAsync(9_000);
+        }
+
+        Assert.Equal(0, world.Replicas[staying].Ensemble.SessionCount);
+        await world.StopAllAsync();
+    });
+
     [Fact]
     public Task A_leader_that_has_stepped_down_says_so_at_once() => Simulation.SweepAsync(5, async simulation =>
     {

@@ -23,6 +23,7 @@ namespace Coordination.Transports.Raft;
 public sealed class RaftReplica : IAsyncDisposable
 {
     private readonly RunningReplica _running;
+    private bool _isDisposed;
 
     private RaftReplica(RunningReplica running, RaftReplicaOptions options)
     {
@@ -287,6 +288,8 @@ public sealed class RaftReplica : IAsyncDisposable
     /// </summary>
     public async ValueTask DisposeAsync()
     {
+        if (Interlocked.Exchange(ref _isDisposed, true))
+            return;
         await _running.HandOverAsync().ConfigureAwait(false);
         await _running.DisposeAsync().ConfigureAwait(false);
         ReplicaMetrics.Remove(_running);

@@ -174,11 +174,11 @@ internal sealed partial class RunningReplica : IAsyncDisposable
 
         _peers.Close(); // A slow client may delay the next step for seconds, and without ticks a member cannot lead.
         await Ensemble.DisposeAsync().ConfigureAwait(false);
-        await _peers.DisposeAsync().ConfigureAwait(false);
         if (_parts is { } parts)
             await parts.StopAsync().ConfigureAwait(false);
         _log?.Dispose();
         _directory.Dispose();
+        await _peers.DisposeAsync().ConfigureAwait(false); // Late, as a link may wait for the application's code.
         if (_failure is not null)
             await _notice.WaitAsync().ConfigureAwait(false); // The process may end next.
     }

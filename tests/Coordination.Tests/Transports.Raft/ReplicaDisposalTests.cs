@@ -1,0 +1,71 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
+using Coordination.Tests.Transports.Tcp.Tls;
+using Coordination.Transports.Raft;
+
+namespace Coordination.Tests.Transports.Raft;
+
+public sealed class ReplicaDisposalTests : IDisposable
+{
+    private readonly string _directory = Directory.CreateTempSubdirectory("coordination-disposal-").FullName;
+    private readonly RaftPeer[] _members = LoopbackMembers.Make(2);
+    private readonly TaskCompletionSource _over = new();
+
+    public void Dispose()
+    {
+        _over.TrySetResult();
+        Directory.Delete(_directory, recursive: true);
+    }
+
+    [Fact]
+    public async Task A_second_call_does_not_take_the_end_from_the_first()
+    {
+        await using RaftReplica first = Start(1), second = Start(2);
+        await (await CoordinationClient.ConnectAsync(first.Transport)).DisposeAsync();
+        RaftReplica leader = first.Ensemble.Mode == "leader" ? first : second;
+
+        Task ending = leader.DisposeAsync().AsTask();
+        bool hasReturned = leader.DisposeAsync().AsTask().IsCompleted;
+        await ending;
+
+        Assert.True(hasReturned);
+        await using RaftReplica again = Start(leader == first ? (byte)1 : (byte)2);
+    }
+
+    [Fact]
+    public async Task A_certificate_that_never_comes_does_not_keep_the_directory()
+    {
+        using var authority = new TestAuthority();
+        using X509Certificate2 certificate = authority.Issue("CN=Member", IPAddress.Loopback);
+        using var other = new TcpListener(IPEndPoint.Parse(_members[1].Address));
+        other.Start();
+        bool hasStarted = false;
+        var asked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        RaftReplica replica =
+            Start(1, new PeerTlsOptions { Certificate = Fetch, Authorities = () => authority.Authorities });
+        (await other.AcceptSocketAsync(TestContext.Current.CancellationToken)).Dispose();
+        Volatile.Write(ref hasStarted, true);
+        await asked.Task.WaitAsync(TestContext.Current.CancellationToken);
+
+        await replica.DisposeAsync();
+
+        await using RaftReplica again = Start(1);
+        Assert.Null(again.Ensemble.Failure);
+
+        X509Certificate2 Fetch()
+        {
+            if (Volatile.Read(ref hasStarted) && asked.TrySetResult())
+                _over.Task.Wait(CancellationToken.None);
+            return certificate;
+        }
+    }
+
+    private RaftReplica Start(byte id, PeerTlsOptions? tls = null) => RaftReplica.Start(new RaftReplicaOptions
+    {
+        Directory = Path.Combine(_directory, $"{id}"),
+        Replica = id,
+        Peers = _members,
+        PeerTls = tls,
+    });
+}

@@ -13,11 +13,14 @@ namespace Coordination.Transports.Raft.Backups;
 internal static class Backup
 {
     /// <summary>Captures the tree, unless it may be old. An old backup could replace a newer one unnoticed.</summary>
-    public static TreeImage CaptureIfServing(CoordinationEnsemble ensemble) => !ensemble.TakesWrites
-        ? throw new InvalidOperationException(
-            "The replica has failed, has no majority, or is still catching up, so its data may be old. Try again, or "
-            + "back up another member. If the majority is lost for good, stop this one and salvage its directory.")
-        : ensemble.Capture();
+    /// <remarks>A failure between the check and the capture may have left half of a command in the tree.</remarks>
+    public static TreeImage CaptureIfServing(CoordinationEnsemble ensemble) =>
+        ensemble.TakesWrites && ensemble.Capture() is var image && ensemble.Failure is null
+            ? image
+            : throw new InvalidOperationException(
+                "The replica has failed, has no majority, or is still catching up, so its data may be old. Try again, "
+                + "or back up another member. If the majority is lost for good, stop this one and salvage its "
+                + "directory.");
 
     public static async ValueTask<Zxid> WriteAsync(
         TreeImage image, Stream destination, CancellationToken cancellationToken)

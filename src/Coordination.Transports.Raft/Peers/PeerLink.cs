@@ -100,7 +100,7 @@ internal sealed class PeerLink(
     /// <summary>Whether exactly these addresses were configured.</summary>
     public bool HasAddresses(string[] wanted) => IsConfigured && addresses.SequenceEqual(wanted);
 
-    /// <summary>Whether the latest connection has led to this replica, and that had a cluster.</summary>
+    /// <summary>Whether the latest connection has led to a replica. One without a cluster does not count.</summary>
     public bool HasMet(ReplicaIdentity replica) => _met?.Value == replica.Incarnation;
 
     /// <summary>Lets the next message use a new connection.</summary>
@@ -172,8 +172,8 @@ internal sealed class PeerLink(
         PeerHello self = links.Self();
         _hasDialledBeforeJoining = !self.Replica.HasJoined;
         _stream = IsConfigured && addresses.Contains(_address)
-            ? links.Security.Dial(socket, self, peer, _address, isStranger: OnMet)
-            : links.Security.Dial(socket, self, peer, addresses[0], IsKnown, OnMet);
+            ? links.Security.Dial(socket, self, peer, _address, isStranger: Refuses)
+            : links.Security.Dial(socket, self, peer, addresses[0], IsKnown, Refuses);
         socket.Blocking = false; // The link only writes from here on, and must not block other actors.
         (_refusedAt, _dialled) = (0, null);
         _turn = turn; // The address works, so the next connection tries it first.
@@ -195,7 +195,7 @@ internal sealed class PeerLink(
     /// Notes the replica that answers, and returns whether it is refused. A stranger with a cluster is accepted: it may
     /// have replaced the member, unknown to this replica.
     /// </summary>
-    private bool OnMet(ReplicaIdentity other)
+    private bool Refuses(ReplicaIdentity other)
     {
         _met = other.HasJoined ? new StrongBox<Guid>(other.Incarnation) : null;
         if (other.HasJoined)

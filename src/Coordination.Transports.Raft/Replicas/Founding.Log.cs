@@ -9,8 +9,8 @@ internal sealed partial class Founding
         [LoggerMessage(
             EventIds.MembersMissing,
             LogLevel.Warning,
-            "Replica {Self} waits for replicas {Missing}: a new cluster begins when all members have been started. One "
-            + "that has heard of another cluster waits for that one, until it is restarted.")]
+            "Replica {Self} waits for replicas {Missing}: a new cluster begins when all members have been started. A "
+            + "replica that has heard of another cluster may need a restart.")]
         public static partial void Waits(ILogger logger, byte self, string missing);
 
         [LoggerMessage(
@@ -37,8 +37,8 @@ internal sealed partial class Founding
             EventIds.RestoredBesideCluster,
             LogLevel.Warning,
             "Replica {Self} waits: it has restored or imported data for a new cluster, but replica {Member} runs an "
-            + "existing one. Stop all members of that one, and fill their directories in the same way. To add this "
-            + "replica to the existing cluster would drop its data.")]
+            + "existing one. To join that cluster and keep the cluster's data, start this replica with an empty "
+            + "directory. To replace the cluster's data, stop all its members, and fill their directories alike.")]
         public static partial void HasOtherData(ILogger logger, byte self, byte member);
     }
 }

@@ -129,7 +129,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
         {
             _heard.OnRound(found);
             if (!_isOver && !_heard.HearsCluster)
-                Disconnect();
+                ForgetMembers();
             cluster = _heard.Cluster;
             greeting = _heard.Agrees(found) ? _greeting : _greeting with { Seeds = PeerMessage.Greeting.NoFounding };
         }
@@ -154,7 +154,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     /// Lets the connections forget the members. They refuse a new directory at the address of a member, and this
     /// replica must hear those to find that the cluster is gone.
     /// </summary>
-    private void Disconnect()
+    private void ForgetMembers()
     {
         if (_connected is not null)
             _peers.ForgetMembers();
@@ -271,7 +271,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
                 return;
             _isOver = true;
             if (cluster != _heard.ClusterId)
-                Disconnect();
+                ForgetMembers();
         }
 
         if (_tree is null)

@@ -12,7 +12,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="founders">The replicas that a new cluster begins with.</param>
 internal sealed class Greetings(ReplicaIdentity own, IReadOnlyList<RaftPeer> founders)
 {
-    /// <summary>A replica that runs greets or answers within this many rounds: two seconds.</summary>
+    /// <summary>A running replica is heard within this many rounds.</summary>
     private const int PatienceRounds = 20;
 
     private readonly Dictionary<byte, Newcomer> _newcomers = [];

@@ -52,6 +52,9 @@ internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience, ILogg
     /// <inheritdoc cref="StrandedSessions.OnUnreachable" />
     public void OnUnreachable(byte replica) => _stranded.OnUnreachable(replica);
 
+    /// <inheritdoc cref="StrandedSessions.OnFollowing" />
+    public void OnFollowing() => _stranded.OnFollowing();
+
     /// <summary>Notes that this replica leads.</summary>
     public void OnLeading()
     {

@@ -79,6 +79,8 @@ internal sealed class Standing(CoordinationEnsemble ensemble, SilentReplicas sil
         {
             _ticksWithout = 0;
             Serve();
+            if (!Leads)
+                silent.OnFollowing();
             if (!StillLeads())
                 return;
             ensemble.EnforceQuota(enforceQuota); // Refused while the replica is unproven or busy.

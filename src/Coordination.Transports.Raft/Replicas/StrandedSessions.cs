@@ -61,6 +61,13 @@ internal sealed partial class StrandedSessions(ILogger logger)
         }
     }
 
+    /// <summary>Forgets the restarts seen so far, because another replica leads and counts them.</summary>
+    public void OnFollowing()
+    {
+        lock (_gate)
+            _restarted.Clear();
+    }
+
     /// <summary>Moves the sessions that are stranded. A leader calls it with every tick.</summary>
     public void MoveTo(CoordinationEnsemble ensemble)
     {

@@ -237,6 +237,34 @@ public sealed class CutOffReplicaTests
     });
 
     [Fact]
+    public Task A_restart_under_an_earlier_leader_is_not_counted_later() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte next = (byte)(world.Leader % 3 + 1);
+        byte served = (byte)(next % 3 + 1);
+        await world.PassAsync(2_000);
+        await RestartAsync();
+        await using BareConnection client = await world.ConnectBareAsync(served);
+        await world.PassAsync(1_000);
+        await world.Replicas[world.Leader].HandOverAsync();
+        await world.PassAsync(1_000);
+        Assert.Equal(next, world.Leader);
+
+        await RestartAsync();
+
+        Assert.DoesNotContain(world.LogOf(next).Lines, static line => line.Id == EventIds.SessionsStranded);
+        await world.StopAllAsync();
+
+        async Task RestartAsync()
+        {
+            await world.StopAsync(served);
+            world.Start(served, 1, 2, 3);
+            await world.PassAsync(3_000);
+        }
+    });
+
+    [Fact]
     public Task A_leader_that_has_stepped_down_says_so_at_once() => Simulation.SweepAsync(5, async simulation =>
     {
         var world = new MemberWorld(simulation);

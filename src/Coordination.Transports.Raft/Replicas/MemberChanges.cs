@@ -111,9 +111,10 @@ internal sealed partial class MemberChanges(
                 Ask(core, peers, new PeerMessage.Change(settled.Version, change.Wanted));
         }
 
-        // This replica was started at another address than the one that the members have.
+        // This replica was started at another address than the one that the members have. If it hears no leader, they
+        // may have a wrong one that it does not know of.
         if (address.Length > 0 && roster.Has(roster.Self) && settled.TryFind(roster.Self.ReplicaId, out Member self)
-            && self.Address != address)
+            && (self.Address != address || core.Leader == 0))
             Announce(core, peers, self with { Address = address, Roles = MemberRoles.Joining });
     }
 

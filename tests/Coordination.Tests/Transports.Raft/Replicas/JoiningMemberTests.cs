@@ -1,6 +1,7 @@
 using Coordination.Raft.Members;
 using Coordination.Testing;
 using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Replicas;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -170,6 +171,25 @@ public sealed class JoiningMemberTests
         await world.PassAsync(5_000);
 
         Assert.Equal("a:1", world.Replicas[4].Members?.Members.ToArray().Single(member => member.Id == 3).Address);
+        await world.StopAllAsync();
+    });
+
+    /// <summary>A follower may pass on the announcement of an earlier start too late.</summary>
+    [Fact]
+    public Task A_member_corrects_an_address_that_it_does_not_know_of() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        RunningReplica leader = world.Replicas[world.Leader];
+        byte lost = (byte)(world.Leader % 3 + 1);
+        await world.StopAsync(lost);
+        await leader.ChangeAsync(new Member(lost, default, MemberRoles.Joining, "old:1"), CancellationToken.None);
+        world.Network.Loses = (to, _) => to == lost;
+
+        world.Start(lost, 1, 2, 3);
+        await world.PassAsync(3_000);
+
+        Assert.Equal($"host{lost}:1", leader.Members?.Members[lost - 1].Address);
         await world.StopAllAsync();
     });
 

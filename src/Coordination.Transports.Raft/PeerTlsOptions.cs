@@ -16,18 +16,20 @@ namespace Coordination.Transports.Raft;
 /// </code></example>
 public sealed class PeerTlsOptions
 {
+    // Neither function is a C# "required" member: the generated binder of configurations would not compile.
+
     /// <summary>
-    /// Returns this member's certificate with its private key. It is called at every handshake, so a renewed
+    /// Returns this member's certificate with its private key; required. It is called at every handshake, so a renewed
     /// certificate takes effect by itself: see <see cref="Tcp.Tls.PemCertificate"/>. It is also called every five
     /// minutes, to warn before the certificate expires. The member uses it both as a client and as a server.
     /// </summary>
-    public required Func<X509Certificate2> Certificate { get; init; }
+    public Func<X509Certificate2> Certificate { get; init; } = null!; // Not null after the options are validated.
 
     /// <summary>
-    /// Returns the authorities that issue the members' certificates. It is called like <see cref="Certificate"/>.
-    /// <see cref="Tcp.Tls.PemCertificate.ReadAuthorities"/> reads them from a file.
+    /// Returns the authorities that issue the members' certificates; required. It is called like
+    /// <see cref="Certificate"/>. <see cref="Tcp.Tls.PemCertificate.ReadAuthorities"/> reads them from a file.
     /// </summary>
-    public required Func<X509Certificate2Collection> Authorities { get; init; }
+    public Func<X509Certificate2Collection> Authorities { get; init; } = null!; // Not null, as above.
 
     /// <summary>
     /// The host name in the certificates of all other members. Default: null, the host of each member's address.

@@ -97,6 +97,8 @@ public sealed class RaftReplicaOptions : EnsembleOptions
             faults.AddError("Peers is empty, although AllowUnauthenticatedPeers is set for a cluster.");
         if (!string.IsNullOrEmpty(AcceptedPeerSecret) && string.IsNullOrEmpty(PeerSecret))
             faults.AddError("AcceptedPeerSecret is set without PeerSecret.");
+        if (PeerTls is { Certificate: null } or { Authorities: null })
+            faults.AddError("PeerTls needs both Certificate and Authorities; a configuration cannot set them.");
         foreach (AuthId id in LocalIdentities.Where(id => id is not { Scheme: "x509" or "sasl", Id.Length: > 0 }))
             faults.AddError($"LocalIdentities has an entry of '{id.Scheme}'; each needs x509 or sasl, and an Id.");
         int voters = Peers.Count(peer => !peer.IsObserver);

@@ -48,6 +48,7 @@ await SharingSmoke.ConfigurationAsync(client, atMost.Token);
 
 await Smoke.OverTcpAsync(host.Services.GetRequiredService<InMemoryEnsemble>(), atMost.Token);
 await Smoke.OnDiskAsync(atMost.Token);
+Smoke.BoundOptions();
 
 var checks = host.Services.GetRequiredService<HealthCheckService>();
 HealthReport report = await checks.CheckHealthAsync(atMost.Token);

@@ -5,6 +5,7 @@ using Coordination.Transports.InMemory;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Tcp.Client;
 using Coordination.Transports.Tcp.Server;
+using Microsoft.Extensions.Configuration;
 
 namespace Coordination.AotSmoke;
 
@@ -105,6 +106,26 @@ internal static class Smoke
         }
 
         directory.Delete(recursive: true);
+    }
+
+    /// <summary>The compiler generates the binder here, as in every program with Native AOT.</summary>
+    public static void BoundOptions()
+    {
+        string[] settings =
+        [
+            "Directory=data", "Replica=2", "Tick=00:00:00.020", "Limits:Sessions=5", "Peers:0:Id=1",
+            "Peers:0:Address=a:1", "Peers:1:Id=2", "Peers:1:Address=b:1", "Peers:1:IsObserver=true",
+        ];
+        var options = new RaftReplicaOptions();
+
+        new ConfigurationBuilder().AddCommandLine(settings).Build()
+            .Bind(options, binder => binder.ErrorOnUnknownConfiguration = true);
+
+        options.Validate();
+        Check.That(
+            options is { Replica: 2, Tick.Milliseconds: 20, Limits.Sessions: 5 }
+            && options.Peers.SequenceEqual([new RaftPeer(1, "a:1"), new RaftPeer(2, "b:1") { IsObserver = true }]),
+            "the options of a replica are bound from a configuration");
     }
 
     public static async Task TransactionAsync(ICoordinationClient client, CancellationToken cancellationToken)

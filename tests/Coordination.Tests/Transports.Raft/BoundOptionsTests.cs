@@ -31,11 +31,32 @@ public sealed class BoundOptionsTests
         Assert.StartsWith($"Peers is empty, although {named}", error.Message, StringComparison.Ordinal);
     }
 
+    [Theory, InlineData("Peers:1:Id=2", "Peers:1:Adress=b:7101"), InlineData("Id=2")]
+    public void With_the_option_of_the_manual_a_mistyped_key_is_an_error(params string[] settings)
+    {
+        IConfiguration configuration = Configure(["Peers:0:Id=1", "Peers:0:Address=a:7101", .. settings]);
+
+        Assert.Throws<InvalidOperationException>(
+            () => configuration.Bind(new RaftReplicaOptions(), binder => binder.ErrorOnUnknownConfiguration = true));
+    }
+
+    [Fact]
+    public void TLS_without_its_functions_is_refused()
+    {
+        RaftReplicaOptions options = Bind("Peers:0:Id=1", "Peers:0:Address=a:7101", "PeerTls:TargetHost=orders");
+
+        OptionsValidationException error = Assert.Throws<OptionsValidationException>(options.Validate);
+
+        Assert.StartsWith("PeerTls needs both Certificate and Authorities", error.Message, StringComparison.Ordinal);
+    }
+
     private static RaftReplicaOptions Bind(params string[] settings)
     {
         var options = new RaftReplicaOptions();
-        new ConfigurationBuilder().AddCommandLine(["Directory=data", "PeerSecret=secret", .. settings]).Build()
-            .Bind(options);
+        Configure(settings).Bind(options);
         return options;
     }
+
+    private static IConfiguration Configure(string[] settings) =>
+        new ConfigurationBuilder().AddCommandLine(["Directory=data", "PeerSecret=secret", .. settings]).Build();
 }

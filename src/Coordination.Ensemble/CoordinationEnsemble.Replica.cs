@@ -16,7 +16,7 @@ public sealed partial class CoordinationEnsemble
     internal const string ReadOnlyMode = "read-only";
 
     /// <summary>What ZooKeeper calls the server's state; null while no client is served.</summary>
-    internal string? Mode => Look(state => state switch
+    internal string? Mode => IsDisposed ? null : Look(state => state switch
     {
         { Failure: not null } => null,
         { ServesReaders: true } => ReadOnlyMode,
@@ -27,7 +27,7 @@ public sealed partial class CoordinationEnsemble
     });
 
     /// <summary>Whether clients are served, and not only those that read.</summary>
-    internal bool TakesWrites => !IsDisposed && Mode is not (null or ReadOnlyMode);
+    internal bool TakesWrites => Mode is not (null or ReadOnlyMode);
 
     /// <summary>Whether only clients that accept old data are served.</summary>
     internal bool IsReadOnly => Mode == ReadOnlyMode;

@@ -54,7 +54,7 @@ public sealed class RaftReplica : IAsyncDisposable
     /// leader last. Do not use it to choose one process for some work, as it may change at any time: use the election
     /// recipe.
     /// </summary>
-    public bool IsLeader => Ensemble is { IsDisposed: false, Mode: "leader" or "standalone" };
+    public bool IsLeader => Ensemble.Mode is "leader" or "standalone";
 
     /// <summary>
     /// Whether this replica has caught up, takes writes, and votes unless it is an observer. In a rolling update, wait

@@ -38,6 +38,17 @@ public sealed class FourLetterWordTests
     }
 
     [Fact]
+    public async Task A_server_whose_ensemble_is_disposed_has_no_mode()
+    {
+        await using TcpWorld world = TcpWorld.Start(o => o.FourLetterWords.Add("isro"));
+
+        await world.Ensemble.DisposeAsync();
+
+        Assert.DoesNotContain("Mode:", await AskAsync(world, "srvr"), StringComparison.Ordinal);
+        Assert.Equal("null", await AskAsync(world, "isro"));
+    }
+
+    [Fact]
     public async Task Hash_says_how_far_the_tree_has_come_and_its_digest_there()
     {
         await using TcpWorld world = TcpWorld.Start(o => o.FourLetterWords.Add("hash"));

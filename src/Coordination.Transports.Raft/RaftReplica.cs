@@ -105,8 +105,8 @@ public sealed class RaftReplica : IAsyncDisposable
         options.Validate();
         using IDisposable watch = StartWatch.Begin(options);
 
-        // Once the directory has an identity, its restoration cannot be repeated.
-        if (options.Peers.Count > 0 && FoundingTree.AwaitsFirstStart(new DiskStorage(options.Directory)))
+        // Once the directory has an identity, neither a wrong number nor a restoration can be corrected.
+        if (options.Peers.Count > 0 && !DataDirectory.IsUsed(new DiskStorage(options.Directory)))
             new TcpPeers(options, NullLogger.Instance).CheckOwnAddress();
         if (options.Peers.Count > 0)
             Rehearsal.Begin();

@@ -22,16 +22,13 @@ internal static class FoundingTree
         if (!DataDirectory.IsUsed(storage))
             return held;
         held.Dispose();
-        string advice = DataDirectory.IsUnjoined(storage)
-            ? " That replica has joined no cluster, so you may empty the directory."
-            : "";
+        string advice = DataDirectory.AdviseOnEmptying(storage);
         throw new StorageException(StorageFault.Foreign,
             $"{storage.Locate("")} already holds the data of a replica. It must be empty.{advice}");
     }
 
-    /// <summary>Whether a directory has a tree, and no replica has used it yet.</summary>
-    public static bool AwaitsFirstStart(IStorage storage) =>
-        storage.List("").Contains(Name) && !DataDirectory.IsUsed(storage);
+    /// <summary>Whether a directory has a tree.</summary>
+    public static bool Exists(IStorage storage) => storage.List("").Contains(Name);
 
     /// <summary>
     /// Begins the file in a claimed directory. Disposing deletes it, unless it was written. An earlier tree is deleted
@@ -43,7 +40,7 @@ internal static class FoundingTree
         try
         {
             storage.SyncDirectory("");
-            if (storage.List("").Contains(Name))
+            if (Exists(storage))
             {
                 storage.Delete(Name);
                 storage.SyncDirectory("");

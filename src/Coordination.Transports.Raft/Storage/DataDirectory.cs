@@ -111,7 +111,8 @@ internal sealed class DataDirectory : IDisposable
         if (Identity.ReplicaId != replicaId)
         {
             throw new StorageException(StorageFault.Foreign,
-                $"{Storage.Locate(IdentityName)} belongs to replica {Identity.ReplicaId}, not to replica {replicaId}.");
+                $"{Storage.Locate(IdentityName)} belongs to replica {Identity.ReplicaId}, not to replica {replicaId}."
+                + AdviseOnEmptying(Storage));
         }
 
         // It is empty before the first snapshot, and some programs copy no empty directories.
@@ -147,11 +148,17 @@ internal sealed class DataDirectory : IDisposable
     public static bool IsUsed(IStorage storage) =>
         storage.List("").Contains(IdentityName) || FilesOfLog(storage).Any();
 
-    /// <summary>Whether a used directory has only an identity. Its replica has stored no write and no vote.</summary>
-    public static bool IsUnjoined(IStorage storage)
+    /// <summary>
+    /// A sentence for the refusal of a used directory that has only an identity: its replica has stored no write and
+    /// no vote. Empty for any other directory.
+    /// </summary>
+    public static string AdviseOnEmptying(IStorage storage)
     {
         using IStorageFile? file = FilesOfLog(storage).Any() ? null : storage.Open(IdentityName);
-        return file is not null && !ReadIdentity(file, storage.Locate(IdentityName)).HasJoined;
+        if (file is null || ReadIdentity(file, storage.Locate(IdentityName)).HasJoined)
+            return "";
+        string then = FoundingTree.Exists(storage) ? ", and then repeat the restoration or the import" : "";
+        return $" That replica has joined no cluster, so you may empty the directory{then}.";
     }
 
     private static ReplicaIdentity ReadIdentity(IStorageFile file, string path)

@@ -31,6 +31,20 @@ public sealed class DataDirectoryTests
         Assert.Equal("disk:replica belongs to replica 1, not to replica 2.", error.Message);
     }
 
+    [Theory]
+    [InlineData(false, "so you may empty the directory.")]
+    [InlineData(true, "so you may empty the directory, and then repeat the restoration or the import.")]
+    public void The_refusal_of_another_replica_without_a_cluster_says_what_to_do(bool isRestored, string advice)
+    {
+        DataDirectory.Open(_disk, 1).Dispose();
+        if (isRestored)
+            _disk.Create("founding").Dispose();
+
+        StorageException error = Assert.Throws<StorageException>(() => DataDirectory.Open(_disk, 2));
+
+        Assert.EndsWith(advice, error.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_member_of_one_cluster_does_not_join_another()
     {

@@ -33,7 +33,6 @@ internal static class PeerHandshake
     private const int NonceAt = ClusterAt + GuidBytes;
     private const int HelloBytes = NonceAt + 32;
     private const int ProofBytes = HMACSHA256.HashSizeInBytes;
-    private const string WrongSecret = "it does not know the secret of this cluster";
 
     /// <summary>Authenticates the dialled replica, and returns its hello.</summary>
     /// <exception cref="IOException">
@@ -56,7 +55,7 @@ internal static class PeerHandshake
         if (!IsProof(answer[HelloBytes..], secret, accepted, other, own))
         {
             stream.Write(new byte[ProofBytes]); // A wrong proof tells the other side the reason, and nothing else.
-            throw new IOException(WrongSecret);
+            throw WrongProof(secret);
         }
 
         stream.Write(Prove(secret, own, other));
@@ -92,7 +91,7 @@ internal static class PeerHandshake
         Span<byte> proof = stackalloc byte[ProofBytes];
         stream.ReceiveAll(proof);
         if (!IsProof(proof, secret, accepted, other, own))
-            throw new IOException(WrongSecret);
+            throw WrongProof(secret);
         PeerHello hello = Read(other);
         RequireAlike(self, hello);
         return hello;
@@ -148,6 +147,10 @@ internal static class PeerHandshake
                 + $"{self.Replica.ReplicaId} has {self.TickMs} ms, and all members need the same");
         }
     }
+
+    private static IOException WrongProof(ReadOnlySpan<byte> secret) => new(secret.IsEmpty
+        ? "it uses a secret, but this replica has none"
+        : "it does not know the secret of this cluster");
 
     /// <summary>Computes the proof of the replica that has sent <paramref name="own"/>.</summary>
     private static byte[] Prove(ReadOnlySpan<byte> secret, ReadOnlySpan<byte> own, ReadOnlySpan<byte> other) =>

@@ -25,8 +25,9 @@ public sealed class PeerHandshakeTests
     {
         (string? dialler, string? listener) = await ShakeAsync(to: 2, Secret, []);
 
-        Assert.Contains("secret", dialler, StringComparison.Ordinal);
-        Assert.Equal(dialler, listener);
+        Assert.Equal("it does not know the secret of this cluster", dialler);
+        Assert.Equal("it uses a secret, but this replica has none", listener);
+        Assert.Equal((listener, dialler), await ShakeAsync(to: 2, [], Secret));
     }
 
     [Theory]

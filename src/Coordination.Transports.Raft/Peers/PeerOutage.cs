@@ -9,10 +9,12 @@ internal sealed class PeerOutage(TimeProvider time)
     /// <summary>The longest time that a start of a replica takes.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
+    private const int MostRefusals = 8;
+
     private readonly Dictionary<string, string> _reasons = [];
+    private readonly HashSet<string> _refusals = [];
     private long? _since;
     private long _failedAt;
-    private bool _isRefused;
     private bool _isTold;
 
     /// <summary>All addresses that were tried.</summary>
@@ -42,17 +44,20 @@ internal sealed class PeerOutage(TimeProvider time)
     {
         _failedAt = time.GetTimestamp();
         _since ??= _failedAt;
-        if (isRefused && !_isRefused)
-            (_isRefused, _isTold) = (true, false);
+        if (isRefused && _refusals.Count < MostRefusals && _refusals.Add(reason))
+            _isTold = false;
         bool isNew = _reasons.GetValueOrDefault(address) != reason;
         _reasons[address] = reason;
         return isNew;
     }
 
-    /// <summary>Whether the outage is worth a warning. True once, and again at its first refusal.</summary>
+    /// <summary>
+    /// Whether the outage is worth a warning. True once, and again for each new reason of a refusal: an operator may
+    /// have mended one mistake of several.
+    /// </summary>
     public bool TakeWarning()
     {
-        if (_isTold || _since is not { } since || (!_isRefused && time.GetElapsedTime(since) < Patience))
+        if (_isTold || _since is not { } since || (_refusals.Count == 0 && time.GetElapsedTime(since) < Patience))
             return false;
         _isTold = true;
         return true;
@@ -62,7 +67,7 @@ internal sealed class PeerOutage(TimeProvider time)
     public void End()
     {
         _reasons.Clear();
-        _since = null;
-        _isRefused = _isTold = false;
+        _refusals.Clear();
+        (_since, _isTold) = (null, false);
     }
 }

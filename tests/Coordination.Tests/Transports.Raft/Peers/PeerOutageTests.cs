@@ -70,5 +70,19 @@ public sealed class PeerOutageTests
         Assert.False(_outage.TakeWarning());
     }
 
+    [Fact]
+    public void Each_of_the_first_eight_reasons_for_a_refusal_is_one_warning()
+    {
+        int[] reasons = [1, 2, 1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+        int[] warned = Array.FindAll(reasons, reason =>
+        {
+            _outage.Fail("a:1", $"mistake {reason}", isRefused: true);
+            return _outage.TakeWarning();
+        });
+
+        Assert.Equal([1, 2, 3, 4, 5, 6, 7, 8], warned);
+    }
+
     private void Pass(int seconds) => _time.Advance(TimeSpan.FromSeconds(seconds));
 }

@@ -28,7 +28,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     private PeerLinks? _links;
     private long _version;
     private PeerListener? _listener;
-    private CertificateExpiry? _expiry;
+    private CertificateWatch? _certificates;
     private bool _isClosed;
 
     /// <summary>See <see cref="PeerLinks.Patience"/>; null for its default.</summary>
@@ -96,7 +96,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
 
         _listener.Start();
         if (options.PeerTls is { } tls)
-            _expiry = new CertificateExpiry(_self, tls, options.TimeProvider, logger);
+            _certificates = new CertificateWatch(_self, tls, options.TimeProvider, logger);
     }
 
     /// <summary>
@@ -199,7 +199,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     private PeerLink[] StopAll()
     {
         StopListening();
-        _expiry?.Dispose();
+        _certificates?.Dispose();
         PeerLink[] all;
         lock (_gate)
         {

@@ -9,7 +9,7 @@ using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Peers;
 
-public sealed class CertificateExpiryTests
+public sealed class CertificateWatchTests
 {
     [Theory]
     [InlineData(5, 100, 100, "its certificate is valid only until")]
@@ -27,7 +27,7 @@ public sealed class CertificateExpiryTests
         CertificateChains.Add(own, [between]);
         var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => [former, authority] };
         var log = new RecordingLogger();
-        using var expiry = new CertificateExpiry(1, tls, time, log);
+        using var watch = new CertificateWatch(1, tls, time, log);
 
         await time.DelayAsync(TimeSpan.FromHours(4.4));
         Assert.Empty(log.Lines);
@@ -46,7 +46,7 @@ public sealed class CertificateExpiryTests
         using X509Certificate2 root = Make(time.GetUtcNow(), 100, "CN=Root");
         var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => [root, issuer] };
         var log = new RecordingLogger();
-        using var expiry = new CertificateExpiry(1, tls, time, log);
+        using var watch = new CertificateWatch(1, tls, time, log);
 
         await time.DelayAsync(TimeSpan.FromHours(5));
 

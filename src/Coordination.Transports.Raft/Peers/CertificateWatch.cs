@@ -9,7 +9,7 @@ namespace Coordination.Transports.Raft.Peers;
 /// Warns when a replica's certificate or its authorities have less than a tenth of their time left. Only handshakes
 /// check certificates, and a sound cluster makes none for months. It would fail at its next lost connection.
 /// </summary>
-internal sealed class CertificateExpiry : IDisposable
+internal sealed class CertificateWatch : IDisposable
 {
     private const int Tenths = 10;
 
@@ -24,7 +24,7 @@ internal sealed class CertificateExpiry : IDisposable
     private int _isLooking;
     private (string? Fault, long At) _warned;
 
-    public CertificateExpiry(byte self, PeerTlsOptions tls, TimeProvider time, ILogger logger)
+    public CertificateWatch(byte self, PeerTlsOptions tls, TimeProvider time, ILogger logger)
     {
         (_self, _tls, _time, _logger) = (self, tls, time, logger);
         _timer = time.CreateOwnTimer(OnTime, null, Interval, Interval);

@@ -21,13 +21,14 @@ public sealed class PeerTlsOptions
     /// <summary>
     /// Returns this member's certificate with its private key; required. It is called at every handshake, so a renewed
     /// certificate takes effect by itself: see <see cref="Tcp.Tls.PemCertificate"/>. It is also called every five
-    /// minutes, to warn before the certificate expires. The member uses it both as a client and as a server.
+    /// minutes, to warn of a wrong chain or a near expiry. The member uses it both as a client and as a server.
     /// </summary>
     public Func<X509Certificate2> Certificate { get; init; } = null!; // Not null after the options are validated.
 
     /// <summary>
-    /// Returns the authorities that issue the members' certificates; required. It is called like
-    /// <see cref="Certificate"/>. <see cref="Tcp.Tls.PemCertificate.ReadAuthorities"/> reads them from a file.
+    /// Returns the authorities that issue the members' certificates; required. They must include the self-signed root.
+    /// It is called like <see cref="Certificate"/>. <see cref="Tcp.Tls.PemCertificate.ReadAuthorities"/> reads them
+    /// from a file.
     /// </summary>
     public Func<X509Certificate2Collection> Authorities { get; init; } = null!; // Not null, as above.
 

@@ -6,8 +6,9 @@ using Microsoft.Extensions.Logging;
 namespace Coordination.Transports.Raft.Peers;
 
 /// <summary>
-/// Warns when a replica's certificate or its authorities have less than a tenth of their time left. Only handshakes
-/// check certificates, and a sound cluster makes none for months. It would fail at its next lost connection.
+/// Warns when a replica's certificate or its authorities have less than a tenth of their time left, or do not fit each
+/// other after a renewal. Only handshakes check certificates, and a sound cluster makes none for months. It would fail
+/// at its next lost connection.
 /// </summary>
 internal sealed class CertificateWatch : IDisposable
 {
@@ -27,7 +28,7 @@ internal sealed class CertificateWatch : IDisposable
     public CertificateWatch(byte self, PeerTlsOptions tls, TimeProvider time, ILogger logger)
     {
         (_self, _tls, _time, _logger) = (self, tls, time, logger);
-        _timer = time.CreateOwnTimer(OnTime, null, Interval, Interval);
+        _timer = time.CreateOwnTimer(OnTime, null, PeerOutage.Patience, Interval);
     }
 
     public void Dispose() => _timer.Dispose();
@@ -44,7 +45,9 @@ internal sealed class CertificateWatch : IDisposable
         string? fault;
         try
         {
-            fault = FindFault(_tls.Certificate(), _tls.Authorities());
+            (X509Certificate2 own, X509Certificate2Collection trusted) = (_tls.Certificate(), _tls.Authorities());
+            fault = trusted.Count == 0 ? "its authorities are empty; a file of them must be in PEM format"
+                : OwnChain.FindFault(own, trusted) ?? FindExpiry(own, trusted);
         }
         catch (Exception error)
         {
@@ -60,18 +63,16 @@ internal sealed class CertificateWatch : IDisposable
         Volatile.Write(ref _isLooking, 0);
     }
 
-    private string? FindFault(X509Certificate2 own, X509Certificate2Collection trusted) =>
-        FindFault(own, "its certificate")
-        ?? FindFault(trusted.MaxBy(authority => authority.NotAfter), "its newest authority")
+    private string? FindExpiry(X509Certificate2 own, X509Certificate2Collection trusted) =>
+        FindExpiry(own, "its certificate")
+        ?? FindExpiry(trusted.OrderBy(authority => authority.NotAfter).Last(), "its newest authority")
         ?? trusted.Where(authority => authority.Subject == own.Issuer).OrderBy(issuer => issuer.NotAfter).TakeLast(1)
             .Concat(CertificateChains.AuthoritiesOf(own))
-            .Select(authority => FindFault(authority, $"the authority {authority.Subject} in its chain"))
+            .Select(authority => FindExpiry(authority, $"the authority {authority.Subject} in its chain"))
             .FirstOrDefault(fault => fault is not null);
 
-    private string? FindFault(X509Certificate2? certificate, string name)
+    private string? FindExpiry(X509Certificate2 certificate, string name)
     {
-        if (certificate is null)
-            return $"{name} is missing";
         DateTime end = certificate.NotAfter.ToUniversalTime();
         TimeSpan life = end - certificate.NotBefore.ToUniversalTime();
         return end - _time.GetUtcNow().UtcDateTime < life / Tenths ? $"{name} is valid only until {end:u}" : null;

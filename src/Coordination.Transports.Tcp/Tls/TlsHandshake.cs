@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
 
@@ -45,7 +46,9 @@ internal static class TlsHandshake
         };
     }
 
-    private static X509ChainPolicy? PolicyFor(Func<X509Certificate2Collection>? authorities)
+    /// <summary>The rules for the other end's certificate; null for those of the system.</summary>
+    [return: NotNullIfNotNull(nameof(authorities))]
+    public static X509ChainPolicy? PolicyFor(Func<X509Certificate2Collection>? authorities)
     {
         if (authorities is null)
             return null;

@@ -13,19 +13,19 @@ public sealed class CertificateWatchTests
 {
     [Theory]
     [InlineData(5, 100, 100, "its certificate is valid only until")]
-    [InlineData(100, 5, 100, "the authority CN=Test in its chain is valid only until")]
+    [InlineData(100, 5, 100, "the authority CN=Between in its chain is valid only until")]
     [InlineData(100, 100, 5, "its newest authority is valid only until")]
     public Task One_warning_comes_in_the_last_tenth_of_the_time(
-        int ownHours, int betweenHours, int authorityHours, string fault) =>
+        int ownHours, int betweenHours, int rootHours, string fault) =>
         Simulation.RunAsync(1, async simulation =>
     {
         TimeProvider time = simulation.TimeProvider;
-        using X509Certificate2 own = Make(time.GetUtcNow(), ownHours);
-        using X509Certificate2 authority = Make(time.GetUtcNow(), authorityHours);
-        using X509Certificate2 former = Make(time.GetUtcNow(), 1);
-        using X509Certificate2 between = Make(time.GetUtcNow(), betweenHours);
+        using X509Certificate2 former = Make(time, "CN=Former", hours: 1);
+        using X509Certificate2 root = Make(time, "CN=Root", hours: rootHours);
+        using X509Certificate2 between = Make(time, "CN=Between", root, betweenHours);
+        using X509Certificate2 own = Make(time, "CN=Member", between, ownHours);
         CertificateChains.Add(own, [between]);
-        var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => [former, authority] };
+        var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => [former, root] };
         var log = new RecordingLogger();
         using var watch = new CertificateWatch(1, tls, time, log);
 
@@ -41,9 +41,9 @@ public sealed class CertificateWatchTests
         Simulation.RunAsync(1, async simulation =>
     {
         TimeProvider time = simulation.TimeProvider;
-        using X509Certificate2 own = Make(time.GetUtcNow(), 5);
-        using X509Certificate2 issuer = Make(time.GetUtcNow(), 2);
-        using X509Certificate2 root = Make(time.GetUtcNow(), 100, "CN=Root");
+        using X509Certificate2 root = Make(time, "CN=Root");
+        using X509Certificate2 issuer = Make(time, "CN=Between", root, hours: 2);
+        using X509Certificate2 own = Make(time, "CN=Member", issuer, hours: 5);
         var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => [root, issuer] };
         var log = new RecordingLogger();
         using var watch = new CertificateWatch(1, tls, time, log);
@@ -52,14 +52,71 @@ public sealed class CertificateWatchTests
 
         Assert.Collection(
             log.Lines,
-            line => Assert.Contains("the authority CN=Test", line.Text, StringComparison.Ordinal),
+            line => Assert.Contains("the authority CN=Between", line.Text, StringComparison.Ordinal),
             line => Assert.Contains("its certificate is valid", line.Text, StringComparison.Ordinal));
     });
 
-    private static X509Certificate2 Make(DateTimeOffset now, int hours, string subject = "CN=Test")
+    [Theory]
+    [InlineData("CN=Root", "1.3.6.1.5.5.7.3.1", "its certificate is not valid for clients")]
+    [InlineData("CN=Root", "1.3.6.1.5.5.7.3.2", "its certificate is not valid for servers")]
+    [InlineData("CN=Between", null, "do not accept its certificate from CN=Between (PartialChain)")]
+    [InlineData("CN=New root", null, "do not accept its certificate from CN=New root (PartialChain)")]
+    public Task A_renewed_certificate_that_others_would_refuse_is_one_warning(
+        string issuerName, string? usage, string fault) =>
+        Simulation.RunAsync(1, async simulation =>
     {
-        using var key = ECDsa.Create();
+        TimeProvider time = simulation.TimeProvider;
+        using X509Certificate2 root = Make(time, "CN=Root"), newRoot = Make(time, "CN=New root");
+        using X509Certificate2 between = Make(time, "CN=Between", root), first = Make(time, "CN=Member", root);
+        X509Certificate2 issuer = new[] { root, newRoot, between }.Single(one => one.Subject == issuerName);
+        using X509Certificate2 renewed = Make(time, "CN=Member", issuer, usage: usage);
+        X509Certificate2 own = first;
+        var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => [root] };
+        var log = new RecordingLogger();
+        using var watch = new CertificateWatch(1, tls, time, log);
+        await time.DelayAsync(TimeSpan.FromMinutes(10));
+        Assert.Empty(log.Lines);
+
+        own = renewed;
+        await time.DelayAsync(TimeSpan.FromMinutes(15));
+
+        Assert.Contains(fault, Assert.Single(log.Lines).Text, StringComparison.Ordinal);
+    });
+
+    [Theory]
+    [InlineData(true, "its authorities have no self-signed root")]
+    [InlineData(false, "its authorities are empty")]
+    public Task Authorities_without_a_root_are_a_warning_soon_after_the_start(bool hasIssuer, string fault) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        TimeProvider time = simulation.TimeProvider;
+        using X509Certificate2 root = Make(time, "CN=Root"), issuer = Make(time, "CN=Between", root);
+        using X509Certificate2 own = Make(time, "CN=Member", issuer);
+        var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => hasIssuer ? [issuer] : [] };
+        var log = new RecordingLogger();
+        using var watch = new CertificateWatch(1, tls, time, log);
+
+        await time.DelayAsync(TimeSpan.FromSeconds(11));
+
+        Assert.Contains(fault, Assert.Single(log.Lines).Text, StringComparison.Ordinal);
+    });
+
+    /// <summary>Without an issuer it is self-signed. It may be valid for longer than its issuer.</summary>
+    private static X509Certificate2 Make(
+        TimeProvider time, string subject, X509Certificate2? issuer = null, int hours = 100, string? usage = null)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using ECDsa? issuerKey = issuer?.GetECDsaPrivateKey();
         var request = new CertificateRequest(subject, key, HashAlgorithmName.SHA256);
-        return request.CreateSelfSigned(now, now.AddHours(hours));
+        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(subject != "CN=Member", false, 0, true));
+        if (usage is not null)
+            request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(usage)], false));
+        using X509Certificate2 issued = request.Create(
+            issuer?.SubjectName ?? request.SubjectName,
+            X509SignatureGenerator.CreateForECDsa(issuerKey ?? key),
+            time.GetUtcNow(),
+            time.GetUtcNow().AddHours(hours),
+            RandomNumberGenerator.GetBytes(8));
+        return issued.CopyWithPrivateKey(key);
     }
 }

@@ -49,8 +49,11 @@ internal sealed class DiskStorage(string root) : IStorage
     public IStorageFile Create(string name) => Do(name, "created", path =>
         new DiskFile(CreateHandle(path), path, Spares));
 
-    public IStorageFile Reuse(string name) =>
-        Spares.TryTake(Locate(name)) is { } file ? new DiskFile(file, Locate(name), Spares) : Create(name);
+    public IStorageFile Reuse(string name)
+    {
+        RequireSameDirectory();
+        return Spares.TryTake(Locate(name)) is { } file ? new DiskFile(file, Locate(name), Spares) : Create(name);
+    }
 
     // It is not checked first whether the file exists: that check also returns false if the disk fails.
     public IStorageFile? Open(string name) => Do(name, "opened", path =>
@@ -85,6 +88,7 @@ internal sealed class DiskStorage(string root) : IStorage
     // segments at once, so those without a handle are only renamed here.
     public void DeleteWithoutWaiting(List<string> names)
     {
+        RequireSameDirectory();
         List<SafeFileHandle> held = [];
         Action<SafeFileHandle> close = static file => file.Dispose();
         try
@@ -221,8 +225,23 @@ internal sealed class DiskStorage(string root) : IStorage
         }
     }
 
+    // Locks follow a directory that is moved or deleted, and paths do not. So another replica can start at the same
+    // path, and this one would rename and delete its files.
+    private void RequireSameDirectory()
+    {
+        if (_locked is { Handle: { IsClosed: false } handle }
+            && FileStatus.Of(handle) is { } locked
+            && FileStatus.At(Locate(_locked.Name)) is { } present
+            && present.Identity != locked.Identity)
+        {
+            throw new StorageException(StorageFault.Failed,
+                $"{_root} was moved or deleted while the replica ran, and another directory has taken its place.");
+        }
+    }
+
     private T Do<T>(string name, string done, Func<string, T> action, bool isLastTry = false)
     {
+        RequireSameDirectory();
         string path = Locate(name);
         try
         {

@@ -7,41 +7,20 @@ namespace Coordination.Transports.Raft.Storage;
 /// Finds out whether somebody else uses a file that the replica no longer needs. A snapshot may still be sent to
 /// another replica, and an operator may have made a hard link. Such a file must not change.
 /// </summary>
-internal static unsafe partial class FileUse
+internal static partial class FileUse
 {
-    // Of Linux. See fcntl(2) and statx(2).
+    // Of Linux. See fcntl(2).
     private const int SetSignal = 10;         // F_SETSIG
     private const int IgnoredSignal = 23;     // SIGURG
     private const int SetLease = 1024;        // F_SETLEASE
     private const int WriteLease = 1;         // F_WRLCK
     private const int NoLease = 2;            // F_UNLCK
-    private const int OfHandle = 0x1000;      // AT_EMPTY_PATH
-    private const uint WantsLinks = 4;        // STATX_NLINK
-    private const int StatusWords = 64;
-    private const int LinksWord = 4;          // stx_nlink
 
     /// <summary>
     /// Whether the file has this number of names, and is open only by this handle. False if the system cannot tell.
     /// </summary>
-    public static bool IsExclusive(SafeFileHandle file, int names)
-    {
-        try
-        {
-            return OperatingSystem.IsLinux() && HasNames(file, names) && GetsLease(file);
-        }
-        catch (EntryPointNotFoundException)
-        {
-            return false; // An older C library has no statx.
-        }
-    }
-
-    private static bool HasNames(SafeFileHandle file, int names)
-    {
-        uint* status = stackalloc uint[StatusWords];
-        return Status(file, "", OfHandle, WantsLinks, status) == 0
-            && (status[0] & WantsLinks) != 0
-            && status[LinksWord] == names;
-    }
+    public static bool IsExclusive(SafeFileHandle file, int names) =>
+        FileStatus.Of(file)?.Names == names && GetsLease(file);
 
     // Linux grants a lease only if nobody else has the file open. The default signal of a broken lease would end the
     // process. A lease that is kept would make later readers wait.
@@ -52,7 +31,4 @@ internal static unsafe partial class FileUse
 
     [LibraryImport("libc", EntryPoint = "fcntl")]
     private static partial int Control(SafeFileHandle file, int command, int argument);
-
-    [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Status(SafeFileHandle file, string path, int flags, uint wanted, uint* status);
 }

@@ -30,7 +30,7 @@ internal static class PeerAddress
     /// </param>
     /// <param name="find">Resolves a host name; null for the system's resolver.</param>
     /// <exception cref="SocketException">The host name cannot be resolved.</exception>
-    public static IPEndPoint Resolve(string address, int turn = 0, Func<string, IPAddress[]>? find = null)
+    public static IPEndPoint Resolve(string address, long turn = 0, Func<string, IPAddress[]>? find = null)
     {
         if (!TrySplit(address, out string host, out int port))
             throw new SocketException((int)SocketError.HostNotFound);

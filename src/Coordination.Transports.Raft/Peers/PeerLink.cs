@@ -46,8 +46,8 @@ internal sealed class PeerLink(
     private volatile Sighting? _seen;
     private volatile StrongBox<Guid>? _met;
     private string _address = addresses[0];
-    private int _turn;
-    private int _losses;
+    private long _turn;
+    private long _losses;
     private string? _found;
     private BlockingCall<string?>? _finding;
     private string? _answer; // The last one of FindAddress.
@@ -158,7 +158,7 @@ internal sealed class PeerLink(
         _outage.Try();
         using ActorThread.Absence absence = ActorThread.Leave(); // Connecting blocks, and waits for the application.
         string[] known = KnownAddresses();
-        int turn = hasMoved ? known.Length - 1 : _turn++ % known.Length;
+        long turn = hasMoved ? known.Length - 1 : _turn++ % known.Length;
         _address = known[turn];
         IPEndPoint endPoint =
             PeerAddress.Resolve(_address, _losses / known.Length, host => _lookups.Find(host, links.Patience));

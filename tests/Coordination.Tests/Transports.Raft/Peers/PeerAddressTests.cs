@@ -18,6 +18,12 @@ public sealed class PeerAddressTests
             expected is null ? new IPEndPoint(PeerAddress.All, 7101) : IPEndPoint.Parse(expected),
             PeerAddress.ListenAt(own, _ => [IPAddress.Parse(resolved)]));
 
+    /// <summary>A member that is never removed gets 2^31 attempts in seven years.</summary>
+    [Theory, InlineData(0, "10.0.0.1"), InlineData(1, "10.0.0.2"), InlineData(int.MaxValue + 2L, "10.0.0.2")]
+    public void Each_attempt_uses_the_next_address_of_a_name(long turn, string expected) => Assert.Equal(
+        IPAddress.Parse(expected),
+        PeerAddress.Resolve("a:1", turn, _ => [IPAddress.Parse("10.0.0.1"), IPAddress.Parse("10.0.0.2")]).Address);
+
     /// <summary>In Kubernetes the name of a new pod is known only after its process has begun.</summary>
     [Fact]
     public void A_member_whose_name_nobody_knows_yet_listens_all_the_same() => Assert.Equal(

@@ -13,11 +13,8 @@ public sealed class LostConnectionTests
     public Task A_write_that_is_lost_on_its_way_to_the_leader_is_sent_again_at_once(bool isNoticed) =>
         Simulation.RunAsync(1, async simulation =>
     {
-        var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(5) } };
-        for (byte id = 1; id <= 3; id++)
-            world.Start(id, 1, 2, 3);
-        await world.PassAsync(3_000);
-        byte leader = world.Replicas.Single(replica => replica.Value.Ensemble.Mode == "leader").Key;
+        MemberWorld world = await StartThreeAsync(simulation);
+        byte leader = world.Leader;
         byte follower = (byte)(leader % 3 + 1);
         await using CoordinationClient client = await world.ConnectAsync("a", follower);
         TimeSpan before = simulation.Elapsed;
@@ -39,8 +36,7 @@ public sealed class LostConnectionTests
     [Fact]
     public Task A_lost_repetition_holds_up_no_later_write() => Simulation.RunAsync(1, async simulation =>
     {
-        var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(5) } };
-        await world.StartThreeAsync();
+        MemberWorld world = await StartThreeAsync(simulation);
         (byte leader, byte follower) = (world.Leader, (byte)((world.Leader % 3) + 1));
         await using CoordinationClient client = await world.ConnectAsync("a", follower);
         int copies = 0;
@@ -65,8 +61,7 @@ public sealed class LostConnectionTests
     public Task A_sync_that_is_lost_on_its_way_to_the_leader_is_soon_asked_again() =>
         Simulation.RunAsync(1, async simulation =>
     {
-        var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(5) } };
-        await world.StartThreeAsync();
+        MemberWorld world = await StartThreeAsync(simulation);
         byte follower = (byte)((world.Leader % 3) + 1);
         await using CoordinationClient client = await world.ConnectAsync("a", follower);
         TimeSpan before = simulation.Elapsed;
@@ -84,11 +79,8 @@ public sealed class LostConnectionTests
     public Task A_follower_whose_snapshot_is_lost_on_its_way_gets_another() =>
         Simulation.SweepAsync(TestScale.Cases(6, quick: 3), async simulation =>
     {
-        var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(5) } };
-        for (byte id = 1; id <= 3; id++)
-            world.Start(id, 1, 2, 3);
-        await world.PassAsync(3_000);
-        byte leader = world.Replicas.Single(replica => replica.Value.Ensemble.Mode == "leader").Key;
+        MemberWorld world = await StartThreeAsync(simulation);
+        byte leader = world.Leader;
         byte follower = (byte)(leader % 3 + 1);
         await world.StopAsync(follower);
         await using CoordinationClient client = await world.ConnectAsync("a", leader);
@@ -110,8 +102,7 @@ public sealed class LostConnectionTests
     public Task A_snapshot_whose_sender_has_gone_leaves_nothing_on_the_disk_after_two_minutes() =>
         Simulation.RunAsync(3, async simulation =>
     {
-        var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(5) } };
-        await world.StartThreeAsync();
+        MemberWorld world = await StartThreeAsync(simulation);
         byte leader = world.Leader;
         byte follower = (byte)(leader % 3 + 1);
         await world.StopAsync(follower);
@@ -231,4 +222,11 @@ public sealed class LostConnectionTests
             return (sink, opened);
         }
     });
+
+    private static async Task<MemberWorld> StartThreeAsync(Simulation simulation)
+    {
+        var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(5) } };
+        await world.StartThreeAsync();
+        return world;
+    }
 }

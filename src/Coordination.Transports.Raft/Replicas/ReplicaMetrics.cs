@@ -19,7 +19,7 @@ internal static class ReplicaMetrics
 
     static ReplicaMetrics()
     {
-        Gauge("serving", static replica => replica.IsServing ? 1 : 0, "1 if the replica takes writes, else 0.");
+        Figure("serving", "1 if the replica takes writes, else 0.");
         Figure("term", "The Raft term. It rises with each election.");
         Figure("leader", "The number of the leader; 0 if the replica knows none.");
         Figure("commit", "The index of the last entry that the replica knows to be committed.");
@@ -42,14 +42,11 @@ internal static class ReplicaMetrics
     private static void Figure(string name, string description)
     {
         string[] inMntr = [name, $"raft_{name}"];
-        Gauge(name, Find, description);
+        Meter.CreateObservableGauge($"coordination.raft.{name}", () => Observe(Find), unit: null, description);
 
         long? Find(RunningReplica replica) => replica.Ensemble.ReplicaFigures()
             .Where(figure => inMntr.Contains(figure.Key)).Select(static figure => (long?)figure.Value).FirstOrDefault();
     }
-
-    private static void Gauge(string name, Func<RunningReplica, long?> read, string description) =>
-        Meter.CreateObservableGauge($"coordination.raft.{name}", () => Observe(read), unit: null, description);
 
     private static IEnumerable<Measurement<long>> Observe(Func<RunningReplica, long?> read)
     {

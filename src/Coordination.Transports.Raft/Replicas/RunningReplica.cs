@@ -58,6 +58,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         // The replica has no tree before the cluster is founded.
         options.BeginsSuspended = true;
         Ensemble = new CoordinationEnsemble(new ZnodeTree(), Commands, options);
+        Ensemble.ReplicaFigures = () => [new("raft_serving", IsServing ? 1 : 0), .. _parts?.Core.Figures() ?? []];
         _exchanges = new Exchanges(Ensemble, options.Replica, options.FeatureLevel, options.TimeProvider, Patience)
         {
             Applied = () => _parts?.Applier.AppliedPosition ?? default,
@@ -305,7 +306,6 @@ internal sealed partial class RunningReplica : IAsyncDisposable
 
     private void ShowInEnsemble(ReplicaParts parts)
     {
-        Ensemble.ReplicaFigures = parts.Core.Figures;
         Ensemble.Members = () => Members is { } members ? ConfigText.Write(members) : default;
         Ensemble.IsOnlyMember = () => Members?.Members.Length == 1;
         Ensemble.Places = new StoragePlaces(

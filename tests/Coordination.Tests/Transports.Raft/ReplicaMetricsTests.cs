@@ -22,7 +22,7 @@ public sealed class ReplicaMetricsTests : IDisposable
 
             IEnumerable<string> ofMntr = replica.Ensemble.ReplicaFigures()
                 .Select(figure => figure.Key.Replace("raft_", "", StringComparison.Ordinal));
-            Assert.Equal(ofMntr.Append("serving").Order(), figures.Keys.Order());
+            Assert.Equal(ofMntr.Order(), figures.Keys.Order());
             Assert.Equal((1, 1, 1), (figures["serving"], figures["leader"], figures["quorum_size"]));
             Assert.InRange(figures["commit"], 2, figures["stable"]);
         }

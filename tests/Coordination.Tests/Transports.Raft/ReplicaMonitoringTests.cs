@@ -97,6 +97,17 @@ public sealed class ReplicaMonitoringTests : IDisposable
         await Task.WhenAll(replicas.Select(replica => replica.DisposeAsync().AsTask()));
     }
 
+    [Fact]
+    public async Task A_founder_that_waits_for_the_others_tells_mntr_and_Prometheus_that_it_does_not_serve()
+    {
+        await using RaftReplica replica =
+            RaftReplica.Start(new RaftReplicaOptions { Peers = LoopbackMembers.Make(3), Directory = _directory });
+        await using CoordinationServer server = Serve(replica);
+
+        Assert.Equal("0", (await RawClient.ReadFiguresAsync(server.EndPoint))["zk_raft_serving"]);
+        Assert.Contains("\nraft_serving 0\n", PrometheusText.Make(server), StringComparison.Ordinal);
+    }
+
     private RaftReplica[] Start(RaftPeer[] peers) =>
     [
         .. peers.Select(peer => RaftReplica.Start(new RaftReplicaOptions

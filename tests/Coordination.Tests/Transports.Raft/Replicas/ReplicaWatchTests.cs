@@ -81,6 +81,7 @@ public sealed class ReplicaWatchTests
         Assert.All(Said(world.Log, EventIds.DiskHangs), line =>
             Assert.StartsWith("Replica 1 has waited 5 s for its disk to write and sync entry ", line));
         Assert.Equal(warnings == 0, replica.IsReady);
+        Assert.Contains(new("raft_serving", warnings == 0 ? 1 : 0), replica.Ensemble.ReplicaFigures());
         await writing;
         await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
         Assert.True(replica.IsReady);

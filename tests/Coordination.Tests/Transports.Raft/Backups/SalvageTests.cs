@@ -105,7 +105,7 @@ public sealed class SalvageTests
         StorageException refused = Assert.Throws<StorageException>(() => Salvage.Fill(empty, survivor));
         survivor.Delete(newest);
 
-        Assert.Contains("move this one away", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("Move this file away", refused.Message, StringComparison.Ordinal);
         Assert.Equal(last.Czxid, Salvage.Fill(empty, survivor));
     });
 

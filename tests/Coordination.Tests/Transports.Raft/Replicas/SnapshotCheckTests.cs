@@ -7,7 +7,7 @@ using Coordination.Tree.Snapshots;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
-/// <summary>The older snapshot of a replica that refuses damaged ones. A start checks it without loading it.</summary>
+/// <summary>The oldest snapshot of a replica that refuses damaged ones.</summary>
 public sealed class SnapshotCheckTests
 {
     [Fact]
@@ -51,9 +51,31 @@ public sealed class SnapshotCheckTests
         }
     });
 
-    /// <summary>Returns a stopped replica with two snapshots, and the name of the older one.</summary>
+    [Fact]
+    public Task The_refusal_of_a_first_snapshot_says_how_to_start_from_the_log() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        (ReplicaUnderTest world, string name) = await WriteSnapshotsAsync(simulation, dataBytes: 1, snapshots: 1);
+        int znodes = await CountZnodesAsync();
+        Replace(world.Disk, name, "damaged"u8);
+
+        StorageException refused = Assert.Throws<StorageException>(() => world.Start());
+        world.Disk.Delete(name);
+
+        Assert.EndsWith("Move this file away to do without it.", refused.Message, StringComparison.Ordinal);
+        Assert.Equal(znodes, await CountZnodesAsync());
+
+        async Task<int> CountZnodesAsync()
+        {
+            await using RunningReplica replica = world.Start();
+            await using CoordinationClient client = await BackupWorld.ConnectAsync(simulation, replica);
+            return replica.Ensemble.ZnodeCount;
+        }
+    });
+
+    /// <summary>Returns a stopped replica with snapshots, and the name of the oldest one.</summary>
     private static async Task<(ReplicaUnderTest World, string Name)> WriteSnapshotsAsync(
-        Simulation simulation, int dataBytes)
+        Simulation simulation, int dataBytes, int snapshots = 2)
     {
         var world = new ReplicaUnderTest(simulation)
         {
@@ -62,7 +84,7 @@ public sealed class SnapshotCheckTests
         };
         await using RunningReplica replica = world.Start();
         await using CoordinationClient client = await BackupWorld.ConnectAsync(simulation, replica);
-        for (int i = 0; i < 3 || new SnapshotFiles(world.Disk).List().Count < 2; i++)
+        for (int i = 0; i < 3 || new SnapshotFiles(world.Disk).List().Count < snapshots; i++)
             await client.CreateAsync($"/{i}", new byte[i < 3 ? dataBytes : 0]);
         return (world, $"snap/{world.Disk.List("snap").Min(StringComparer.Ordinal)}");
     }

@@ -63,7 +63,7 @@ void KillAll()
 static async Task SellAsync(byte id, string named, IPEndPoint endPoint, string folder)
 {
     RaftPeer[] members = [.. named.Split(',').Select(member => new RaftPeer((byte)(member[0] - '0'), member[2..]))];
-    var options = new CoordinationClientOptions { SessionTimeout = TimeSpan.FromSeconds(2) };
+    var options = new CoordinationClientOptions { SessionTimeout = TimeSpan.FromSeconds(3) };
     await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions
     {
         Replica = id,

@@ -1,4 +1,5 @@
 using Coordination.Ensemble;
+using Coordination.Internal;
 using Coordination.Raft;
 using Coordination.Raft.Members;
 using Coordination.Raft.Quorum;
@@ -78,7 +79,7 @@ internal sealed class Exchanges(
             _leastApplied = Math.Max(_leastApplied, _history.Dequeue().Seen);
         _isEnsembleBusy = false;
         Settle();
-        if (IsLongUnproven)
+        if (IsLongUnproven && !PlantedBugs.IsOn(PlantedBugs.ServesUnproven))
             TrySuspend(); // Its pings would otherwise keep sessions that it does not know, or cannot end.
         if (core.Leader == 0 && core.IsVoter)
             return;

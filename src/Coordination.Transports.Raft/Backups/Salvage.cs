@@ -51,27 +51,20 @@ internal static class Salvage
         using DataDirectory directory = DataDirectory.OpenJoined(survivor);
         LogPosition newest = directory.Snapshots.List() is [var position, ..] ? position : default;
         RecoveredLog log = ReadLog(directory, newest.Index);
-        bool isInstalled = log.Holds(newest);
-        if (!isInstalled) // The snapshot has come from a leader.
+        RestoredTree? restored = log.Holds(newest) ? TryLoad(directory.Snapshots, newest) : null;
+        if (restored is null) // It is damaged, or has come from a leader and was not installed yet.
             log = ReadLog(directory, firstNeeded: 0);
         if (log.Last.Index == 0)
             throw new StorageException(StorageFault.Foreign, $"{survivor.Locate("")} has not got any data yet.");
-        RestoredTree restored = (isInstalled ? LoadOrRefuse(directory.Snapshots, newest) : null)
-            ?? RestoredTree.Load(directory, log, SnapshotCheck.Refuse, newest: null, told: null);
+        restored ??= RestoredTree.Load(directory, log, SnapshotCheck.Refuse, newest: null, told: null);
         new TreeReplay(restored, background: null).Apply(log.After(restored.Header.Position));
         return restored.Tree;
     }
 
-    /// <summary>Loads a snapshot; null if there is none.</summary>
-    /// <remarks>No older one can replace it, as the log was read only from this snapshot on.</remarks>
-    private static RestoredTree? LoadOrRefuse(SnapshotFiles files, LogPosition position)
+    /// <summary>Loads a snapshot; null if it is missing or damaged.</summary>
+    private static RestoredTree? TryLoad(SnapshotFiles files, LogPosition position)
     {
         using IStorageFile? file = files.Open(position);
-        if (file is null)
-            return null;
-        RestoredTree? tree = RestoredTree.TryLoad(file, position, files.Cluster, out string? fault);
-        if (fault is not null)
-            SnapshotCheck.Refuse(files.Describe(position, fault));
-        return tree;
+        return file is null ? null : RestoredTree.TryLoad(file, position, files.Cluster, out _);
     }
 }

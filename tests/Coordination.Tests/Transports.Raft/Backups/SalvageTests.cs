@@ -110,6 +110,36 @@ public sealed class SalvageTests
     });
 
     [Fact]
+    public Task Nobody_is_advised_to_do_without_the_snapshot_that_has_replaced_the_log() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await world.StopAsync(1);
+        await world.PassAsync(2_000);
+        await world.WriteAsync(1_000);
+        world.Start(1, 1, 2, 3);
+        await world.PassAsync(2_000);
+        await world.StopAllAsync();
+        Assert.True(world.HasGotSnapshot(1));
+        (SimulatedDisk survivor, SimulatedDisk empty) = (world.DiskOf(1), new ReplicaUnderTest(simulation).Disk);
+        string[] snapshots = [.. survivor.Files.Keys.Where(name => name.EndsWith(".snap", StringComparison.Ordinal))];
+        foreach (string name in snapshots)
+        {
+            using IStorageFile file = survivor.Open(name)!; // Not null: it is listed.
+            file.Write(file.Length / 2, "damage"u8);
+        }
+
+        StorageException damaged = Assert.Throws<StorageException>(() => Salvage.Fill(empty, survivor));
+        Array.ForEach(snapshots, survivor.Delete);
+        StorageException missing = Assert.Throws<StorageException>(() => Salvage.Fill(empty, survivor));
+
+        Assert.Contains(".snap is damaged", damaged.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("Move this file away", damaged.Message, StringComparison.Ordinal);
+        Assert.Contains("holds no complete snapshot", missing.Message, StringComparison.Ordinal);
+    });
+
+    [Fact]
     public Task Survivors_of_two_clusters_are_refused() => Simulation.RunAsync(1, async simulation =>
     {
         ReplicaUnderTest[] survivors = [new(simulation, life: 1), new(simulation, life: 2)];

@@ -40,7 +40,11 @@ internal sealed class Caller(ClientCore core)
         if (options is not null)
             CheckDeadline(options);
         if (cancellationToken.IsCancellationRequested)
+        {
+            arming?.Fail(new OperationCanceledException(cancellationToken));
             return ValueTask.FromCanceled<TOut>(cancellationToken);
+        }
+
         if (options is { Consistency: ReadConsistency.Linearizable })
             return ReadAfterSyncAsync(request, path, project, options, cancellationToken, arming);
         if (arming is null && !core.AwaitsAnswers && !Telemetry.ObservesRequests

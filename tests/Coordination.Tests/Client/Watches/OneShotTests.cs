@@ -254,6 +254,20 @@ public sealed class OneShotTests
         Assert.Single(scripted.Server.SentOf<RemoveWatchesRequest>());
     }
 
+    [Theory]
+    [InlineData(ReadConsistency.Linearizable)]
+    [InlineData(default(ReadConsistency))]
+    public void A_read_that_is_cancelled_beforehand_fails_its_watch(ReadConsistency consistency)
+    {
+        ScriptedClient scripted = ScriptedClient.Connected();
+        using var watch = new OneShotWatch(scripted.Clock);
+        var options = new ReadOptions { Watch = watch, Consistency = consistency };
+
+        Assert.True(scripted.Client.GetAsync("/a", options, new CancellationToken(canceled: true)).IsCanceled);
+
+        scripted.Fails<OperationCanceledException, WatchEvent>(watch.FiredAsync());
+    }
+
     [Fact]
     public void A_foreign_server_that_removes_all_kinds_at_once_is_asked_only_when_none_is_left()
     {

@@ -137,8 +137,8 @@ internal sealed class ClientCore
     {
         lock (_gate)
         {
-            eventsBefore = _hub.EventCount;
-            if (!_pipe.TryRead(in request, out answer))
+            (eventsBefore, answer) = (_hub.EventCount, default);
+            if (_driver.IsEnding || !_pipe.TryRead(in request, out answer))
                 return false;
             _hub.OnAnswered(synced: null);
             return true;
@@ -153,7 +153,7 @@ internal sealed class ClientCore
             return false;
         lock (_gate)
         {
-            if (!_pipe.TryGet(path, out answer))
+            if (_driver.IsEnding || !_pipe.TryGet(path, out answer))
                 return false;
             _hub.OnAnswered(synced: null);
             return true;
@@ -166,7 +166,8 @@ internal sealed class ClientCore
     {
         lock (_gate)
         {
-            if (!_pipe.TryWrite(in request, out answer))
+            answer = default;
+            if (_driver.IsEnding || !_pipe.TryWrite(in request, out answer))
                 return false;
             _hub.OnAnswered(typeof(T) == typeof(SyncRequest) ? ((SyncRequest)(object)request).Path : default(ZPath?));
             return true;

@@ -278,10 +278,14 @@ internal sealed partial class SessionDriver
     private void Ping()
     {
         long sentAt = _core.Clock.GetTimestamp();
-        if (_pipe.TryWrite(new PingRequest(), out Answer<EmptyResponse> _))
-            _machine.Answered(sentAt, sentAt);
-        else
+        if (!_pipe.TryWrite(new PingRequest(), out Answer<EmptyResponse> _))
+        {
             _pipe.SendNow(new ControlCall<PingRequest>(new PingRequest(), outlivesConnection: false, static _ => { }));
+            return;
+        }
+
+        _hub.OnAnswered(synced: null);
+        _machine.Answered(sentAt, sentAt);
     }
 
     // Calls of users wait until the session is in force. The requests of the preparation go before them.

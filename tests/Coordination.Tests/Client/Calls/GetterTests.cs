@@ -66,6 +66,41 @@ public sealed class GetterTests
         Assert.Equal([new WatchEvent(WatchEventType.Progress, "/a", later.Mzxid)], reader.Read());
     }
 
+    [Fact]
+    public void A_heartbeat_that_is_answered_at_once_confirms_the_events_before_it()
+    {
+        CoordinationClient client = _world.Connect(), writer = _world.Connect();
+        var reader = new EventReader(_world, client.WatchAsync("/a", new() { IncludeProgress = true }));
+        reader.Read();
+        _world.Finish(writer.CreateAsync("/a"));
+        Assert.Equal([WatchEventType.NodeCreated], reader.ReadTypes());
+
+        for (int second = 0; second < new CoordinationClientOptions().SessionTimeout.TotalSeconds; second++)
+            _world.Clock.PassMs(1_000);
+
+        Assert.Equal([WatchEventType.Progress], reader.ReadTypes());
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void No_call_is_answered_at_once_while_the_client_ends(bool isDetached)
+    {
+        CoordinationClient client = _world.ConnectOver(_world.Ensemble.Transport), other = _world.Connect();
+        Task[] calls = [];
+        using CancellationTokenRegistration onLost = client.Session.Lost.Register(() => calls =
+        [
+            client.GetAsync("/").AsTask(), client.ExistsAsync("/").AsTask(), client.CreateAsync("/late").AsTask(),
+            client.SetAsync("/", default).AsTask(),
+        ]);
+
+        Task ended = isDetached ? client.DetachAsync().AsTask() : client.DisposeAsync().AsTask();
+        _world.Clock.RunPosted();
+
+        Assert.True(ended.IsCompletedSuccessfully);
+        Assert.NotEmpty(calls);
+        Assert.All(calls, call => Assert.IsType<ObjectDisposedException>(call.Exception?.InnerException));
+        Assert.Null(_world.Finish(other.ExistsAsync("/late")));
+    }
+
     private void AssertBothWays(ZPath chroot, ZPath path, string outcome)
     {
         CoordinationClient client =

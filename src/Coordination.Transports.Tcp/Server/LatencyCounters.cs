@@ -4,7 +4,7 @@ namespace Coordination.Transports.Tcp.Server;
 internal struct LatencyCounters
 {
     private long _least;
-    private long _sum;
+    private double _sum; // A long would overflow within months.
     private long _count;
 
     /// <summary>The shortest; 0 if there is none.</summary>
@@ -17,7 +17,7 @@ internal struct LatencyCounters
     public long Last { get; private set; }
 
     /// <summary>The mean; 0 if there is none.</summary>
-    public readonly double Mean => _count == 0 ? 0 : (double)_sum / _count;
+    public readonly double Mean => _count == 0 ? 0 : _sum / _count;
 
     /// <summary>Counts answers that took this time each.</summary>
     public void Add(long timestamps, int answers)
@@ -25,7 +25,7 @@ internal struct LatencyCounters
         _least = _count == 0 ? timestamps : Math.Min(_least, timestamps);
         Most = Math.Max(Most, timestamps);
         Last = timestamps;
-        _sum += timestamps * answers;
+        _sum += (double)timestamps * answers;
         _count += answers;
     }
 }

@@ -126,6 +126,9 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
             Session = answer.Session;
             _delay.End(); // First, as the server compares the delay with the time-out.
             TimeoutMs = answer.TimeoutMs;
+            _requests.Open();
+            OnBuffersChanged();
+            _intake.CloseIfAnswered();
         }
     }
 

@@ -25,6 +25,7 @@ internal sealed partial class ServerConnectionRequests(SendBuffer sends, Coordin
     private ConnectionCounters _counters = new();
     private bool _knowsReadOnlyFlag;
     private bool _knowsLimits;
+    private bool _isOpen; // The answer to the handshake is written, and has a session.
     private int _pings;
 
     /// <summary>The dialect of both ends; known before the first request.</summary>
@@ -93,6 +94,17 @@ internal sealed partial class ServerConnectionRequests(SendBuffer sends, Coordin
         return sends.Writer.Length - before;
     }
 
+    /// <summary>The session stands. Writes the server's own answers that have waited for it.</summary>
+    public void Open()
+    {
+        _isOpen = true;
+        if (_pending is not null && _pending.TryPeek(out PendingAnswer oldest))
+        {
+            WrittenAnswers written = WriteOwn(default);
+            server.Counters.CountAnswers(ref _counters, server.Options.TimeProvider, oldest.ReceivedAt, written);
+        }
+    }
+
     /// <summary>Adds a request that the ensemble will answer, after all earlier ones.</summary>
     public void Expect(in PendingAnswer request)
     {
@@ -144,7 +156,8 @@ internal sealed partial class ServerConnectionRequests(SendBuffer sends, Coordin
         if (!ensemble.TryHearUngated())
             return;
         Expect(request);
-        WriteOwn();
+        if (_isOpen)
+            Written = WriteOwn(Written);
     }
 
     /// <summary>
@@ -172,8 +185,7 @@ internal sealed partial class ServerConnectionRequests(SendBuffer sends, Coordin
 
             Answer<Response> answer = items[taken++].Answer;
             answer = request.Body is null ? answer : answer with { Body = request.Body };
-            together = together.With(request.WireOp, Put(request.Xid, request.WireOp, answer));
-            WriteOwn();
+            together = WriteOwn(together.With(request.WireOp, Put(request.Xid, request.WireOp, answer)));
         }
         while (taken < items.Length && items[taken].IsAnswer
             && sends.WaitingBytes + items[taken].Bytes < server.Options.HighWaterBytes);
@@ -236,13 +248,16 @@ internal sealed partial class ServerConnectionRequests(SendBuffer sends, Coordin
 
     // These answers do not pass the ensemble's outbox, so they can overtake events. They must not tell a newer zxid:
     // after a disconnect the client would re-arm its watches from there, and miss those events.
-    private void WriteOwn()
+    private WrittenAnswers WriteOwn(WrittenAnswers written)
     {
         while (_pending is not null && _pending.TryPeek(out PendingAnswer oldest) && oldest.Code is { } code)
         {
             _pending.Dequeue();
             _bytes -= oldest.Bytes;
-            WriteNow(oldest.Xid, oldest.WireOp, new Answer<Response>(_toldZxid, code, oldest.Body));
+            var answer = new Answer<Response>(_toldZxid, code, oldest.Body);
+            written = written.With(oldest.WireOp, Put(oldest.Xid, oldest.WireOp, answer));
         }
+
+        return written;
     }
 }

@@ -1,6 +1,11 @@
 using System.Buffers.Binary;
+using System.Net;
+using Coordination.Ensemble;
 using Coordination.Protocol;
 using Coordination.Requests;
+using Coordination.Transports;
+using Coordination.Transports.Tcp.Server;
+using Coordination.Tree;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.Transports.Tcp.Server;
@@ -60,6 +65,52 @@ public sealed class OwnAnswerTests
 
         Assert.Equal(1, world.Ensemble.SessionCount);
     }
+
+    [Theory]
+    [InlineData((int)OpCode.GetData, ErrorCode.MarshallingError)]
+    [InlineData(UnknownOperation, ErrorCode.Unimplemented)]
+    public async Task A_refusal_waits_for_the_answer_to_the_handshake(int operation, ErrorCode code)
+    {
+        var log = new HeldLog();
+        await using var ensemble = new CoordinationEnsemble(new ZnodeTree(), log, new EnsembleOptions());
+        await using CoordinationServer server = Serve(ensemble);
+        await using RawClient client = await RawClient.DialAsync(server.EndPoint);
+        using var greeting = new JuteWriter();
+        HandshakeCodec.Write(greeting, new ConnectFrame(
+            new ConnectRequest(SessionId.None, default, 10_000, Zxid.None, AcceptsReadOnly: false)));
+
+        await client.SendAsync((byte[])[.. greeting.WrittenMemory.Span, .. WithoutBody(xid: 1, operation)]);
+        while (server.Counters.Received < 2)
+            await Task.Yield();
+        byte[]? first = await log.CommitUntilAsync(ensemble, client.ReadFrameAsync());
+
+        Assert.Equal(DecodeFault.None, HandshakeCodec.Read(first, out ConnectAnswerFrame _));
+        Assert.Equal(new ReplyHeader(1, Zxid.None, code), await client.ReadHeaderAsync());
+        Assert.Equal(2, server.Counters.Sent);
+        if (operation == UnknownOperation)
+            Assert.Null(await client.ReadFrameAsync());
+    }
+
+    [Fact]
+    public async Task A_refusal_that_has_waited_for_a_write_is_counted()
+    {
+        var log = new HeldLog();
+        await using var ensemble = new CoordinationEnsemble(new ZnodeTree(), log, new EnsembleOptions());
+        await using CoordinationServer server = Serve(ensemble);
+        await using RawClient client = await log.CommitUntilAsync(ensemble, RawClient.OpenAsync(server.EndPoint));
+        await client.RequestAsync(1, new SetDataRequest("/", default, -1));
+        await client.SendAsync(WithoutBody(xid: 2, (int)OpCode.GetData));
+        while (server.Counters.Received < 3)
+            await Task.Yield();
+
+        await log.CommitUntilAsync(ensemble, client.ReadHeaderAsync());
+        await client.ReadHeaderAsync();
+
+        Assert.Equal(3, server.Counters.Sent);
+    }
+
+    private static CoordinationServer Serve(CoordinationEnsemble ensemble) => CoordinationServer.Start(
+        ensemble, new CoordinationServerOptions { EndPoint = new IPEndPoint(IPAddress.Loopback, 0) });
 
     private static byte[] WithoutBody(int xid, int operation)
     {

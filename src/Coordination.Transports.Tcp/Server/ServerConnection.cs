@@ -257,6 +257,8 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
                 while (!Take())
                 {
                     _sends.Flush();
+                    lock (_sends.Gate)
+                        OnBuffersChanged(); // A long send has made room, and pings must be heard during it.
                     await _reading!.WaitAsync().ConfigureAwait(false); // Not null: it is shut.
                 }
 
@@ -267,7 +269,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
                     await _socket.YieldAsync().ConfigureAwait(false);
             }
 
-            _sends.Flush(); // Its client may have ended only its own half, and waits for answers.
+            CloseWhenSent(); // Its client may have ended only its own half, and waits for answers.
         }
         catch (Exception error) when (error is IOException or SocketException or ObjectDisposedException
             or AuthenticationException)

@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
 using Coordination.Internal;
+using Coordination.Protocol;
 using Coordination.Recipes.Caching;
 using Coordination.Requests;
 using Coordination.Tests.Client.Scripted;
 using Coordination.Tests.Ensemble;
+using Coordination.Transports.Tcp.Server;
 
 namespace Coordination.Tests.Transports.Tcp.Server;
 
@@ -26,6 +28,40 @@ public sealed class LongAnswerTests
         Assert.Equal(400, (await client.GetChildrenAsync("/p")).Names.Count);
         Assert.Equal(400, (await client.GetEphemeralsAsync("/p")).Count);
         Assert.Equal(2, world.Server.Counters.Handshakes);
+    }
+
+    [Fact]
+    public async Task A_ping_is_heard_while_a_long_list_is_sent()
+    {
+        await using TcpWorld world = TcpWorld.Start();
+        await using CoordinationClient client = await world.ConnectAsync();
+        await CreateChildrenAsync(client, count: 400);
+        await using RawClient slow = await RawClient.OpenAsync(world.Server.EndPoint);
+        await slow.RequestAsync(1, new GetChildrenRequest("/p"));
+        await slow.WaitForByteOrEndAsync();
+        ServerConnection connection = world.Server.Connections.Single(one => one.Session != client.Session.Id);
+
+        await slow.RequestAsync(SpecialXid.Ping, new PingRequest());
+        while (connection.Counters.Received < 3)
+            await Task.Yield();
+
+        Assert.Equal(3, connection.Counters.Received); // The greeting, the request and the ping.
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task A_client_that_has_ended_its_half_gets_the_whole_list(bool usesOwnThreads)
+    {
+        await using TcpWorld world = TcpWorld.Start(o =>
+            (o.UsesOwnThreads, o.HighWaterBytes, o.MaxBufferedBytes) = (usesOwnThreads, 32 << 20, 32 << 20));
+        await using CoordinationClient client = await world.ConnectAsync();
+        await CreateChildrenAsync(client, count: 400);
+        await using RawClient other = await RawClient.OpenAsync(world.Server.EndPoint);
+
+        await other.RequestAsync(1, new GetChildrenRequest("/p"));
+        other.EndSending();
+
+        Assert.Equal(ErrorCode.Ok, (await other.ReadHeaderAsync()).Code);
+        Assert.Null(await other.ReadFrameAsync());
     }
 
     [Fact]

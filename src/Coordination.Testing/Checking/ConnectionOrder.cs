@@ -3,19 +3,41 @@ using Coordination.Requests;
 namespace Coordination.Testing;
 
 /// <summary>
-/// Checks the promises for every connection: answers come in the order of the requests, the zxids of answers and of
-/// events never decrease, and an event comes before every answer that shows its change.
+/// Checks the promises for every connection: answers come in the order of the requests, a read shows all that its
+/// session was told before, the zxids of events never decrease, and an event comes before every answer that shows its
+/// change.
 /// </summary>
-internal sealed class ConnectionOrder(ObservedConnection connection)
+/// <param name="connection">The connection.</param>
+/// <param name="toldBefore">The newest answer that its process had got in this session on earlier connections.</param>
+internal sealed class ConnectionOrder(ObservedConnection connection, Zxid toldBefore)
 {
     private readonly Queue<Observation> _unanswered = new();
-    private Zxid _lastAnswer;
+    private Zxid _told = toldBefore; // By any answer or event.
     private Zxid _lastEvent;
     private Zxid _shown;
     private int _replays;
     private bool _wasReplayed;
 
-    public void Check()
+    /// <param name="connections">All connections, in the order in which they were opened.</param>
+    public static void Check(IReadOnlyList<ObservedConnection> connections)
+    {
+        var latest = new Dictionary<(string Process, SessionId), (ObservedConnection Connection, Zxid ToldBefore)>();
+        foreach (ObservedConnection next in connections)
+        {
+            Zxid told = Zxid.None;
+            if (latest.TryGetValue((next.Process, next.Session), out (ObservedConnection, Zxid) before))
+            {
+                (ObservedConnection earlier, told) = before;
+                foreach (Observation observed in earlier.Observations.TakeWhile(one => one.Index < next.OpenedIndex))
+                    told = Newer(told, observed.Answer.Zxid);
+            }
+
+            latest[(next.Process, next.Session)] = (next, told);
+            new ConnectionOrder(next, told).Check();
+        }
+    }
+
+    private void Check()
     {
         foreach (Observation observed in connection.Observations)
         {
@@ -43,14 +65,13 @@ internal sealed class ConnectionOrder(ObservedConnection connection)
         _replays -= sent.Request is SetWatchesRequest ? 1 : 0;
         _wasReplayed |= sent.Request is SetWatchesRequest;
 
-        // A write that was sent again gets its first answer again. So only reads show how far the server has come.
+        // A write that was sent again gets its first answer again. So only reads show how far the server has come,
+        // and only those that it was not too busy for.
         bool isRead = sent.Request is not null && IsRead(sent.Request);
-        if (isRead && zxid < _lastAnswer)
-            throw Broken($"time went back: {_lastAnswer} was answered, then {zxid} to request {answered.Xid}");
-        if (isRead)
-            _lastAnswer = zxid;
-        if (zxid > _shown)
-            _shown = zxid;
+        if (isRead && answered.Answer.Code != ErrorCode.ThrottledOp && zxid < _told)
+            throw Broken($"time went back: {_told} was told, then {zxid} to request {answered.Xid}");
+        _told = Newer(_told, zxid);
+        _shown = Newer(_shown, zxid);
     }
 
     private void CheckEvent(WatchEvent change, Zxid zxid)
@@ -66,7 +87,10 @@ internal sealed class ConnectionOrder(ObservedConnection connection)
         if (zxid <= _shown && _replays == 0)
             throw Broken($"an answer of {_shown} came before {change}");
         _lastEvent = zxid;
+        _told = Newer(_told, zxid);
     }
+
+    private static Zxid Newer(Zxid one, Zxid other) => one > other ? one : other;
 
     private static bool IsRead(IRequest request) =>
         request is GetDataRequest or ExistsRequest or GetChildrenRequest or GetAclRequest or MultiReadRequest

@@ -47,6 +47,7 @@ public sealed class SimulationChecks
     /// <list type="bullet">
     /// <item>On every connection, answers come in the order of the requests, zxids never decrease, and an event comes
     /// before every answer that shows its change.</item>
+    /// <item>A read shows all that its session was told before, also on an earlier connection.</item>
     /// <item>An acknowledged write happened once, at the place that its answer names. A write that was reported as not
     /// done never happened. A write of unknown outcome happened at most once.</item>
     /// <item>The writes of a session took effect in the order of its requests. One of unknown outcome never took effect
@@ -60,8 +61,7 @@ public sealed class SimulationChecks
     public void ZooKeeperOrder()
     {
         IReadOnlyList<ObservedConnection> connections = _record.Wire.Connections;
-        foreach (ObservedConnection connection in connections)
-            new ConnectionOrder(connection).Check();
+        ConnectionOrder.Check(connections);
         SyncAgreement.Check(connections);
         if (_record.Ensemble is not { } ensemble)
             return;

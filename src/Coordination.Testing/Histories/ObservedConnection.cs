@@ -18,6 +18,9 @@ internal sealed class ObservedConnection(ConnectionRecorder recorder, IConnectio
     /// <summary>The session on this connection; none until it is opened.</summary>
     public SessionId Session { get; private set; }
 
+    /// <summary>The place of its opening among the messages on all connections.</summary>
+    public long OpenedIndex { get; } = recorder.TakeIndex();
+
     /// <summary>The messages, in order.</summary>
     public List<Observation> Observations { get; } = [];
 

@@ -257,7 +257,7 @@ public sealed partial class Simulation
     /// Ends all faults, and waits until every spawned body has ended. If that takes too long, the run fails. This finds
     /// code that waits for ever, because it has missed an event or waits for a lock whose holder is gone.
     /// </summary>
-    /// <param name="within">The longest virtual time. It begins at the end of the last pause.</param>
+    /// <param name="within">The longest virtual time. It begins at the end of the last finite pause.</param>
     /// <param name="isRecovered">Whether work has gone on. Null, the default: whether every body has ended.</param>
     /// <exception cref="CheckFailedException">The work has not gone on in time.</exception>
     public Task RunUntilRecoveredAsync(TimeSpan within, Func<bool>? isRecovered = null)

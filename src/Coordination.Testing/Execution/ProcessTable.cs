@@ -1,3 +1,5 @@
+using Coordination.Work;
+
 namespace Coordination.Testing;
 
 /// <summary>
@@ -20,9 +22,10 @@ internal sealed class ProcessTable
     /// <summary>The hosts that processes answer for.</summary>
     public HttpHosts Hosts { get; } = new();
 
-    /// <summary>The end of the last pause of a process that has not crashed; zero if there was none.</summary>
-    public TimeSpan PausedUntil =>
-        new(_processes.Values.Where(process => !process.IsCrashed).Max(process => process.PausedUntilTicks));
+    /// <summary>The end of the last finite pause of a process that has not crashed; zero if there was none.</summary>
+    public TimeSpan PausedUntil => new(_processes.Values
+        .Where(process => !process.IsCrashed && process.PausedUntilTicks < EndlessTime.Never.Ticks)
+        .Select(process => process.PausedUntilTicks).Append(0).Max());
 
     /// <summary>Adds a process.</summary>
     /// <param name="name">Its name.</param>

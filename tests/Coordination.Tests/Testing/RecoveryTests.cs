@@ -56,6 +56,19 @@ public sealed class RecoveryTests
         Assert.InRange(simulation.Elapsed, 5 * Minute, (5 * Minute) + (2 * Second));
     });
 
+    [Fact]
+    public async Task An_endless_pause_does_not_extend_the_time_to_recover()
+    {
+        SimulationFailedException failure = await Assert.ThrowsAsync<SimulationFailedException>(() =>
+            Simulation.RunAsync(1, async simulation =>
+            {
+                simulation.Spawn("frozen", static _ => Task.CompletedTask).Pause(Timeout.InfiniteTimeSpan);
+                await simulation.RunUntilRecoveredAsync(within: Minute);
+            }));
+
+        Assert.Contains("00:01:00 later the work has not gone on: the body of 'frozen'", failure.Reason);
+    }
+
     private static async Task TakeTurnsAsync(SimulatedProcess process)
     {
         for (int turn = 0; turn < 5; turn++)

@@ -18,6 +18,7 @@ public sealed class FaultTransport : ITransport
     private readonly IReadOnlyList<Func<ServerEnd>> _servers;
     private readonly List<FaultConnection> _connections = [];
     private readonly SeededRandom _handshakes;
+    private readonly List<Cut> _cuts = []; // They may overlap.
     private StruckFault? _cut; // Null while the client is not cut off.
 
     /// <summary>Adds faults to a transport.</summary>
@@ -105,43 +106,18 @@ public sealed class FaultTransport : ITransport
     /// <summary>Cuts the client off until <see cref="Heal"/>: messages wait, and no new connection succeeds.</summary>
     /// <param name="requests">Whether requests wait.</param>
     /// <param name="answers">Whether answers wait.</param>
-    public void Partition(bool requests = true, bool answers = true)
-    {
-        Tell("is cut off", (requests, answers) switch
-        {
-            (true, true) => "both ways",
-            (true, false) => "towards the ensemble",
-            _ => "from the ensemble",
-        });
-        if (requests)
-            LinkToFar.Cut();
-        if (answers)
-            LinkToNear.Cut();
-        _cut ??= _process?.Simulation.Journal.Add(_process, (requests, answers) switch
-        {
-            (true, true) => FaultKind.Partition,
-            (true, false) => FaultKind.PartitionRequests,
-            _ => FaultKind.PartitionAnswers,
-        });
-    }
+    public void Partition(bool requests = true, bool answers = true) => Begin(new Cut(requests, answers));
 
-    /// <summary>Cuts the client off for a time.</summary>
+    /// <summary>Cuts the client off for a time. Its other partitions last as long as they would without this.</summary>
     internal void Partition(FaultKind kind, TimeSpan time, TimeProvider clock)
     {
-        Partition(requests: kind != FaultKind.PartitionAnswers, answers: kind != FaultKind.PartitionRequests);
-        new DelayedWork(clock, Heal).Start(time);
+        var cut = new Cut(requests: kind != FaultKind.PartitionAnswers, answers: kind != FaultKind.PartitionRequests);
+        Begin(cut);
+        new DelayedWork(clock, () => End(cut.Equals)).Start(time);
     }
 
-    /// <summary>Ends a partition. The messages that waited arrive.</summary>
-    public void Heal()
-    {
-        if (IsCut)
-            Tell("is no longer cut off");
-        _cut?.Until = _process?.Simulation.Elapsed;
-        _cut = null;
-        LinkToFar.Heal();
-        LinkToNear.Heal();
-    }
+    /// <summary>Ends all partitions. The messages that waited arrive.</summary>
+    public void Heal() => End(static _ => true);
 
     /// <summary>
     /// Ends the client's session at the ensemble: a second connection takes the session over by its ticket and closes
@@ -215,6 +191,47 @@ public sealed class FaultTransport : ITransport
     internal void Tell(string what, object? subject = null, long? number = null) =>
         _process?.Tell(what, subject, number);
 
+    private void Begin(Cut cut)
+    {
+        (string how, FaultKind kind) = cut switch
+        {
+            { Requests: true, Answers: true } => ("both ways", FaultKind.Partition),
+            { Requests: true } => ("towards the ensemble", FaultKind.PartitionRequests),
+            _ => ("from the ensemble", FaultKind.PartitionAnswers),
+        };
+        Tell("is cut off", how);
+        lock (_lock)
+            _cuts.Add(cut);
+        if (cut.Requests)
+            LinkToFar.Cut();
+        if (cut.Answers)
+            LinkToNear.Cut();
+        _cut ??= _process?.Simulation.Journal.Add(_process, kind);
+    }
+
+    private void End(Predicate<Cut> isOver)
+    {
+        Cut[] left;
+        lock (_lock)
+        {
+            _cuts.RemoveAll(isOver);
+            left = [.. _cuts];
+        }
+
+        if (left.Length == 0)
+        {
+            if (IsCut)
+                Tell("is no longer cut off");
+            _cut?.Until = _process?.Simulation.Elapsed;
+            _cut = null;
+        }
+
+        if (!left.Any(static cut => cut.Requests))
+            LinkToFar.Heal();
+        if (!left.Any(static cut => cut.Answers))
+            LinkToNear.Heal();
+    }
+
     private FaultConnection[] Connections()
     {
         lock (_lock)
@@ -242,6 +259,13 @@ public sealed class FaultTransport : ITransport
             _connections.Add(connection);
         connection.Open();
         return connection;
+    }
+
+    private sealed class Cut(bool requests, bool answers)
+    {
+        public bool Requests => requests;
+
+        public bool Answers => answers;
     }
 
     private sealed class Way(FaultTransport all, Func<ServerEnd> server) : ITransport

@@ -57,13 +57,14 @@ internal sealed class SimulatedNetwork(Simulation simulation)
         return station;
     }
 
-    /// <summary>Disconnects a replica whose process has ended.</summary>
-    public void Remove(byte id)
-    {
-        _stations.RemoveAll(station => station.Id == id);
-        foreach (Station station in _stations)
-            station.Receiver?.OnUnreachable(id);
-    }
+    /// <summary>Disconnects a replica whose process has ended. All others notice, even behind a cut link.</summary>
+    public void Remove(byte id) => Remove(id, notices: static _ => true);
+
+    /// <summary>
+    /// Disconnects a replica that has crashed. The others notice only if its machine has the power to close the
+    /// connections, and their link is not cut.
+    /// </summary>
+    public void Crash(byte id, bool losesPower) => Remove(id, other => !losesPower && !_cuts.Contains((id, other)));
 
     /// <summary>Cuts one direction.</summary>
     public void Cut(byte from, byte to) => _cuts.Add((from, to));
@@ -84,6 +85,13 @@ internal sealed class SimulatedNetwork(Simulation simulation)
     public void Heal() => _cuts.Clear();
 
     private TimeSpan Now => simulation.Elapsed;
+
+    private void Remove(byte id, Func<byte, bool> notices)
+    {
+        _stations.RemoveAll(station => station.Id == id);
+        foreach (Station station in _stations.Where(station => notices(station.Id)))
+            station.Receiver?.OnUnreachable(id);
+    }
 
     /// <summary>The replica itself. If the sender does not know it yet: the latest one with its number.</summary>
     private Station? Find(ReplicaIdentity replica) =>

@@ -24,7 +24,7 @@ internal sealed class SimulatedReplica : ITransport
 
     private readonly SimulatedCluster _cluster;
     private readonly SeededRandom _random;
-    private readonly List<(byte From, byte To)> _cuts = [];
+    private readonly List<List<(byte From, byte To)>> _cuts = []; // The links of each cut. Cuts may overlap.
     private int _disks;
     private bool _autoJoin;
     private RunningReplica? _running;
@@ -48,7 +48,7 @@ internal sealed class SimulatedReplica : ITransport
     public SimulatedDisk Disk { get; private set; }
 
     /// <summary>The links that are cut for this replica.</summary>
-    public IReadOnlyList<(byte From, byte To)> Cuts => _cuts;
+    public IEnumerable<(byte From, byte To)> Cuts => _cuts.SelectMany(static links => links);
 
     /// <summary>Whether there are other replicas.</summary>
     public bool HasPeers => _cluster.Members.Count > 0;
@@ -111,8 +111,7 @@ internal sealed class SimulatedReplica : ITransport
                 Process.Pause(time);
                 break;
             case FaultKind.PartitionReplica:
-                CutOff(from: null, sent: true, received: true);
-                new DelayedWork(_cluster.Simulation.FaultClock, Heal).Start(time);
+                CutOff(from: null, sent: true, received: true, time);
                 break;
             case FaultKind.SlowReplicaDisk:
                 SlowDown(time);
@@ -148,41 +147,40 @@ internal sealed class SimulatedReplica : ITransport
     /// <summary>
     /// Cuts the replica off from one other or from all, in one direction or both. A single replica has no others.
     /// </summary>
-    public void CutOffAtRandom()
+    public void CutOffAtRandom(TimeSpan time)
     {
         if (!HasPeers)
             return;
         int directions = _random.Next(3);
         byte? one = _random.Chance(0.5) ? null : _cluster.Members[_random.Next(_cluster.Members.Count)].Id;
-        CutOff(one, sent: directions != 1, received: directions != 2);
+        CutOff(one, sent: directions != 1, received: directions != 2, time);
     }
 
     /// <summary>Cuts links of the replica.</summary>
     /// <param name="from">The replica at the other end; null for all.</param>
     /// <param name="sent">Whether to cut what this replica sends.</param>
     /// <param name="received">Whether to cut what this replica receives.</param>
-    public void CutOff(byte? from, bool sent, bool received)
+    /// <param name="time">How long this cut lasts; null for until <see cref="Heal"/>.</param>
+    public void CutOff(byte? from, bool sent, bool received, TimeSpan? time = null)
     {
+        List<(byte From, byte To)> links = [];
         _cut ??= _cluster.Simulation.Journal.Add(Process, FaultKind.PartitionReplica);
         foreach (RaftPeer other in _cluster.Members.Where(member => from is null || member.Id == from))
         {
             if (sent)
-                _cuts.Add((Id, other.Id));
+                links.Add((Id, other.Id));
             if (received)
-                _cuts.Add((other.Id, Id));
+                links.Add((other.Id, Id));
         }
 
+        _cuts.Add(links);
         _cluster.ApplyCuts();
+        if (time is { } length)
+            new DelayedWork(_cluster.Simulation.FaultClock, () => EndCuts(links.Equals)).Start(length);
     }
 
     /// <summary>Ends its own <see cref="Cuts"/>. A link stays cut if the other replica has cut it too.</summary>
-    public void Heal()
-    {
-        _cuts.Clear();
-        _cluster.ApplyCuts();
-        _cut?.Until = _cluster.Simulation.Elapsed;
-        _cut = null;
-    }
+    public void Heal() => EndCuts(static _ => true);
 
     /// <summary>Ends all faults.</summary>
     public void StopFaults()
@@ -190,6 +188,16 @@ internal sealed class SimulatedReplica : ITransport
         Heal();
         Disk.Spare();
         _slowUntil = TimeSpan.Zero;
+    }
+
+    private void EndCuts(Predicate<List<(byte From, byte To)>> isOver)
+    {
+        _cuts.RemoveAll(isOver);
+        _cluster.ApplyCuts();
+        if (_cuts.Count > 0)
+            return;
+        _cut?.Until = _cluster.Simulation.Elapsed;
+        _cut = null;
     }
 
     private void SlowDown(TimeSpan time)
@@ -323,14 +331,15 @@ internal sealed class SimulatedReplica : ITransport
 
     private void RestartLater()
     {
-        _cluster.Network.Remove(Id);
-        new DelayedWork(_cluster.Simulation.FaultClock, Restart).Start(
-            _nextStart?.Downtime ?? _random.NextTime(TimeSpan.Zero, LongestDowntime));
+        TimeSpan downtime = _nextStart?.Downtime ?? _random.NextTime(TimeSpan.Zero, LongestDowntime);
+        bool losesPower = Process.HasLostPower || (_nextStart?.LosesPower ?? _random.Chance(0.5));
+        _cluster.Network.Crash(Id, losesPower);
+        new DelayedWork(_cluster.Simulation.FaultClock, () => Restart(losesPower)).Start(downtime);
     }
 
-    private void Restart()
+    private void Restart(bool hasLostPower)
     {
-        if (Process.HasLostPower || (_nextStart?.LosesPower ?? _random.Chance(0.5)))
+        if (hasLostPower)
             Disk.CutPower();
         else
             Disk.Kill();

@@ -136,8 +136,7 @@ internal sealed class FaultDriver(
     {
         TimeSpan time = DrawTime(faults.MaxPartition);
         Journal.Draw(process, FaultKind.PartitionReplica, time);
-        replica.CutOffAtRandom();
-        new DelayedWork(Clock, replica.Heal).Start(time);
+        replica.CutOffAtRandom(time);
     }
 
     // If that ends the replica, it starts again as after a crash, and lacks nothing.

@@ -109,7 +109,7 @@ public sealed class SimulatedEnsemble
     }
 
     /// <summary>
-    /// Checks that every process has the tree that its commands produce, and that one process has applied all commands.
+    /// Checks that every process has the tree that its commands produce. If all serve, one has applied all commands.
     /// </summary>
     internal void CheckTrees()
     {
@@ -122,7 +122,7 @@ public sealed class SimulatedEnsemble
                 throw new CheckFailedException($"The tree at {zxid} is not what its commands make.");
         }
 
-        if (!_servers.Running.Any(ensemble => ensemble.LastZxid == LastZxid))
+        if (IsServing && !_servers.Running.Any(ensemble => ensemble.LastZxid == LastZxid))
             throw new CheckFailedException($"No replica has applied the last command, {LastZxid}.");
     }
 

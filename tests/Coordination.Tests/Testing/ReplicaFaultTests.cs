@@ -131,6 +131,58 @@ public sealed class ReplicaFaultTests
     });
 
     [Fact]
+    public Task A_timed_cut_ends_no_other_cut_of_its_replica() => Simulation.RunAsync(1, async simulation =>
+    {
+        SimulatedEnsemble cluster = simulation.Cluster();
+        await simulation.TimeProvider.DelayAsync(5 * Second);
+        SimulatedProcess leader = cluster.Process;
+        Play(simulation, FaultKind.PartitionReplica, at: TimeSpan.Zero);
+        simulation.Partition(leader);
+
+        await simulation.TimeProvider.DelayAsync(20 * Second);
+        Assert.False(cluster.IsServing);
+
+        simulation.Heal(leader);
+        await simulation.TimeProvider.DelayAsync(5 * Second);
+        Assert.True(cluster.IsServing);
+    });
+
+    [Theory]
+    [InlineData(false, false, true)]
+    [InlineData(true, false, false)]
+    [InlineData(false, true, false)]
+    public Task The_end_of_a_leader_is_noticed_at_once_only_if_its_machine_can_tell(
+        bool losesPower, bool isCutOff, bool isNoticed) => Simulation.RunAsync(1, async simulation =>
+    {
+        SimulatedEnsemble cluster = simulation.Cluster();
+        await simulation.TimeProvider.DelayAsync(5 * Second);
+        SimulatedProcess leader = cluster.Process;
+        if (isCutOff)
+            simulation.Partition(leader);
+
+        Play(simulation, losesPower ? FaultKind.CutReplicaPower : FaultKind.CrashReplica, at: TimeSpan.Zero);
+        await simulation.TimeProvider.DelayAsync(Second / 4);
+        Assert.Equal(isNoticed, HasLeader());
+
+        await simulation.TimeProvider.DelayAsync(3 * Second);
+        Assert.True(HasLeader());
+
+        bool HasLeader() => cluster.Process.Replica?.Running?.Ensemble.Mode == "leader";
+    });
+
+    [Fact]
+    public Task The_order_can_be_checked_while_the_only_replica_is_down() => Simulation.RunAsync(1, async simulation =>
+    {
+        SimulatedEnsemble cluster = simulation.Cluster(replicas: 1);
+        simulation.Spawn("writer", async process => await process.Client.CreateAsync("/a"));
+        await simulation.RunUntilQuietAsync();
+
+        cluster.Process.Crash();
+
+        simulation.Check.ZooKeeperOrder();
+    });
+
+    [Fact]
     public Task A_single_replica_has_no_links_to_cut() => Simulation.RunAsync(1, simulation =>
     {
         Assert.Throws<ArgumentException>("process", () => simulation.Partition(simulation.Cluster(1).Process));

@@ -38,7 +38,7 @@ internal sealed class Handshakes(ServingState state)
             : request.LastZxidSeen >= _unreached && _unreached > state.Tree.LastZxid;
         bool isNew = request.Session == SessionId.None;
         int mostSessions = state.Options.Limits.Sessions;
-        bool isTooMany = isNew && state.Sessions.Count >= mostSessions;
+        bool isTooMany = isNew && state.Tree.SessionCount >= mostSessions;
         if (isTooMany)
             state.Refusals.AddSession(mostSessions);
         if (isTooMany || isBehind)

@@ -1,6 +1,7 @@
 using Coordination.Ensemble;
 using Coordination.Requests;
 using Coordination.Transports;
+using Coordination.Tree.Commands;
 
 namespace Coordination.Tests.Ensemble;
 
@@ -210,6 +211,17 @@ public class LimitTests
         ensemble.Reconnect(first).Call(new CloseSessionRequest());
         Assert.NotNull(ensemble.Connect().Sink.Connected);
         Assert.Equal(1, ensemble.Ensemble.Counters.RefusedConnections);
+    }
+
+    [Fact]
+    public void Sessions_of_other_replicas_count()
+    {
+        EnsembleUnderTest ensemble = EnsembleUnderTest.Delayed(options => options.Limits.Sessions = 1);
+        var ofOther = new CreateSessionRequest(default, TimeoutMs: 10_000, Replica: 7, RemembersAnswers: false);
+        ensemble.Log.TryOrder(ServingState.CommandOf(ofOther), origin: null, out _, out _);
+        ensemble.Log.Commit(ensemble.Ensemble);
+
+        Assert.Equal(["Refused"], ensemble.Connect().Sink.Told);
     }
 
     [Fact]

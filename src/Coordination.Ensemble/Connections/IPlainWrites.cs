@@ -23,7 +23,7 @@ internal interface IPlainWrites
 
     /// <summary>
     /// Like <see cref="TryExecute"/>, above a log that orders later. It hands the write to
-    /// <see cref="EnsembleConnectionRequests.Take{T}"/>, and its answer comes through the sink.
+    /// <see cref="EnsembleConnectionRequests.Admit{T}"/>, and its answer comes through the sink.
     /// </summary>
     bool TrySend();
 }

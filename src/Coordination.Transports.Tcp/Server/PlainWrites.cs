@@ -67,7 +67,7 @@ internal readonly struct PlainWrites(
         if (head.IsLogged)
         {
             requests.Expect(new PendingAnswer(head.Xid, head.WireOp, receivedAt) { Bytes = head.FrameBytes });
-            ensemble.Requests.Take(head.Own, request);
+            ensemble.Requests.Admit(head.Own, request); // It takes the next one, so lent data is never parked.
             return true;
         }
 

@@ -331,15 +331,14 @@ internal sealed class SimulatedReplica : ITransport
 
     private void RestartLater()
     {
-        TimeSpan downtime = _nextStart?.Downtime ?? _random.NextTime(TimeSpan.Zero, LongestDowntime);
-        bool losesPower = Process.HasLostPower || (_nextStart?.LosesPower ?? _random.Chance(0.5));
-        _cluster.Network.Crash(Id, losesPower);
-        new DelayedWork(_cluster.Simulation.FaultClock, () => Restart(losesPower)).Start(downtime);
+        _cluster.Network.Crash(Id, losesPower: Process.HasLostPower || _nextStart is { LosesPower: true });
+        new DelayedWork(_cluster.Simulation.FaultClock, Restart).Start(
+            _nextStart?.Downtime ?? _random.NextTime(TimeSpan.Zero, LongestDowntime));
     }
 
-    private void Restart(bool hasLostPower)
+    private void Restart()
     {
-        if (hasLostPower)
+        if (Process.HasLostPower || (_nextStart?.LosesPower ?? _random.Chance(0.5)))
             Disk.CutPower();
         else
             Disk.Kill();

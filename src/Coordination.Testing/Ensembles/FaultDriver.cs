@@ -109,8 +109,11 @@ internal sealed class FaultDriver(
         process.JumpWallClock(_clockJumps.Chance(0.5) ? by : -by);
     }
 
+    // One that extended another could outlast MaxPartition.
     private void Partition(FaultTransport transport, TimeSpan time)
     {
+        if (transport.IsCut)
+            return;
         FaultKind kind = random.Next(3) switch
         {
             0 => FaultKind.Partition,
@@ -134,6 +137,8 @@ internal sealed class FaultDriver(
 
     private void Partition(SimulatedReplica replica)
     {
+        if (replica.Cuts.Any())
+            return;
         TimeSpan time = DrawTime(faults.MaxPartition);
         Journal.Draw(process, FaultKind.PartitionReplica, time);
         replica.CutOffAtRandom(time);

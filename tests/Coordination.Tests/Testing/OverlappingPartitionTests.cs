@@ -50,9 +50,20 @@ public sealed class OverlappingPartitionTests
         Assert.True(client.Transport.IsCut);
     });
 
-    private static SimulatedProcess Spawn(Simulation simulation)
+    [Fact]
+    public Task Drawn_partitions_do_not_add_up() => Simulation.RunAsync(1, async simulation =>
     {
-        simulation.InMemory();
+        Spawn(simulation, new Faults { PartitionsPerMinute = 600, MaxPartition = Second });
+
+        await simulation.TimeProvider.DelayAsync(50 * Second);
+
+        Assert.NotEmpty(simulation.Journal.Struck);
+        Assert.All(simulation.Journal.Struck, cut => Assert.False(cut.Until - cut.At > Second));
+    });
+
+    private static SimulatedProcess Spawn(Simulation simulation, Faults? faults = null)
+    {
+        simulation.InMemory(faults);
         return simulation.Spawn("a", async process => await process.TimeProvider.DelayAsync(60 * Second));
     }
 }

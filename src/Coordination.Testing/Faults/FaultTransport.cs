@@ -146,6 +146,10 @@ public sealed class FaultTransport : ITransport
     internal TimeSpan SessionTimeout =>
         Connections().Select(connection => connection.SessionTimeout).Append(default).Max();
 
+    /// <summary>The newest zxid of the replicas at the ends of these connections; null if there is none.</summary>
+    internal Zxid? ServedZxid => Connections().Select(static connection => connection.Server)
+        .Select(static server => server.IsGone ? null : server.Ensemble?.Invoke().LastZxid).Max();
+
     internal TimeSpan DrawLatency() =>
         Dice.Strike(FaultKind.SlowMessage, Faults.SlowMessage, Faults.MaxLatency, Faults.MaxSlowLatency)
         ?? Random.NextTime(Faults.MinLatency, Faults.MaxLatency);

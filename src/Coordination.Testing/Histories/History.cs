@@ -102,9 +102,14 @@ public sealed class History
     /// <summary>Whether replicas serve the clients. Then one replica may be a little behind another.</summary>
     internal bool HasReplicas { get; set; }
 
-    internal ObservedStream Observe(string process, string path, bool isRecursive)
+    /// <param name="process">The process that watches.</param>
+    /// <param name="path">The path in the ensemble.</param>
+    /// <param name="isRecursive">Whether the watch includes everything below the path.</param>
+    /// <param name="readable">Returns the last zxid that the process can read; null for that of the ensemble.</param>
+    internal ObservedStream Observe(string process, string path, bool isRecursive, Func<Zxid?> readable)
     {
-        var stream = new ObservedStream(process, path, isRecursive, LastZxid, _now());
+        var stream = new ObservedStream(
+            process, path, isRecursive, () => readable() ?? LastZxid?.Invoke() ?? Zxid.None, _now());
         lock (_lock)
             _streams.Add(stream);
         return stream;

@@ -33,7 +33,7 @@ public sealed class ObservedStream
     public IReadOnlyList<WatchEvent> Events => _events;
 
     /// <summary>
-    /// The last zxid of the ensemble at the moment when the reader took each event. A read at that moment sees
+    /// The last zxid of the reader's server at the moment when the reader took each event. A read at that moment sees
     /// everything up to it.
     /// </summary>
     internal IReadOnlyList<Zxid> HappenedBefore => _happenedBefore;

@@ -225,6 +225,12 @@ public sealed class RecordingClient : ICoordinationClient
         return read;
     }
 
+    // The client's replica may be behind the others. The client never goes back behind what it has seen.
+    private Zxid? FindReadable() =>
+        _history.HasReplicas && _inner is CoordinationClient client && Owner?.Transport.ServedZxid is { } served
+            ? new Zxid(Math.Max(served.Value, client.LastZxid.Value))
+            : null;
+
     private string FullPath(ZPath path)
     {
         if (_chroot.IsRoot)
@@ -238,7 +244,7 @@ public sealed class RecordingClient : ICoordinationClient
         WatchOptions? options,
         [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        ObservedStream stream = _history.Observe(_process, FullPath(path), options?.Recursive ?? false);
+        ObservedStream stream = _history.Observe(_process, FullPath(path), options?.Recursive ?? false, FindReadable);
         try
         {
             await foreach (WatchEvent change in inner.WithCancellation(cancellationToken).ConfigureAwait(false))

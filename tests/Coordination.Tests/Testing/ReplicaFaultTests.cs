@@ -182,6 +182,34 @@ public sealed class ReplicaFaultTests
         simulation.Check.ZooKeeperOrder();
     });
 
+    // A coalesced event stands only for the changes that a read at this moment would show.
+    [Fact]
+    public Task A_stream_is_judged_by_what_its_own_replica_has() => Simulation.RunAsync(1, async simulation =>
+    {
+        SimulatedEnsemble cluster = simulation.Cluster();
+        foreach (char name in "abc")
+            simulation.Spawn($"{name}", WatchLaterAsync);
+        await PassUntilAsync(simulation.TimeProvider, 5 * Second);
+        simulation.Partition(cluster.Replicas.First(replica => replica != cluster.Process));
+        foreach (char name in "def") // Their sessions are writes.
+            simulation.Spawn($"{name}", static _ => Task.CompletedTask);
+
+        await simulation.TimeProvider.DelayAsync(Second / 5);
+
+        IReadOnlyList<ObservedStream> streams = simulation.History.Streams;
+        Assert.Contains(streams, stream => stream.Events.Single().Zxid < cluster.LastZxid);
+        Assert.All(streams, stream => Assert.Equal(stream.Events.Single().Zxid, stream.HappenedBefore.Single()));
+
+        async Task WatchLaterAsync(SimulatedProcess process)
+        {
+            await PassUntilAsync(process.TimeProvider, 5.1 * Second);
+            await foreach (WatchEvent change in process.Client.WatchAsync("/a"))
+                process.Log(change.ToString());
+        }
+
+        ValueTask PassUntilAsync(TimeProvider time, TimeSpan moment) => time.DelayAsync(moment - simulation.Elapsed);
+    });
+
     [Fact]
     public Task A_single_replica_has_no_links_to_cut() => Simulation.RunAsync(1, simulation =>
     {

@@ -65,7 +65,7 @@ internal static class Watcher
         {
             // The process has come to its end.
         }
-        catch (OperationCanceledException)
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
             // It has left.
         }
@@ -81,6 +81,9 @@ internal static class Watcher
                         Assert.Fail($"The stream of '{path}' yields {change}.");
                 }
 
+                // The checks of streams would take this for a reader that has left, and demand nothing more.
+                if (!cancellationToken.IsCancellationRequested)
+                    process.Simulation.Fail($"The stream of {process} on '{path}' has ended by itself.");
                 return true;
             }
             catch (RequestRejectedException refused) when (refused.Code == ErrorCode.ThrottledOp)

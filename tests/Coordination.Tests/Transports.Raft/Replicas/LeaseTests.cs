@@ -11,11 +11,11 @@ public sealed class LeaseTests
     private const int Troubles = 8;
     private const int Replacements = 3;
 
-    [Fact]
-    public Task A_lock_has_one_holder_whatever_is_cut_or_stopped() =>
+    [Theory, InlineData(false), InlineData(true)]
+    public Task A_lock_has_one_holder_whatever_is_cut_or_stopped(bool areEmbedded) =>
         Simulation.SweepAsync(TestScale.Cases(5, quick: 2), async simulation =>
     {
-        var world = new LeaseWorld(simulation);
+        var world = new LeaseWorld(simulation, areEmbedded);
         for (int i = 0; i < Troubles; i++)
         {
             await world.PassAsync(simulation.Random.Next(4_000));

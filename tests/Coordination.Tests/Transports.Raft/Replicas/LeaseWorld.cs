@@ -1,6 +1,7 @@
 using Coordination.Raft.Members;
 using Coordination.Recipes.Locks;
 using Coordination.Testing;
+using Coordination.Transports;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Work;
@@ -19,11 +20,17 @@ internal sealed class LeaseWorld
     private readonly LockLease?[] _held = new LockLease?[Members.Length];
     private readonly List<RunningReplica> _replaced = [];
     private readonly Task[] _contenders;
+    private readonly bool _areEmbedded;
     private bool _isOver;
 
-    public LeaseWorld(Simulation simulation)
+    /// <param name="simulation">The simulation.</param>
+    /// <param name="areEmbedded">
+    /// Whether each contender runs in the process of its replica. It is then paused with it, and asks it directly
+    /// whether an overdue session stands.
+    /// </param>
+    public LeaseWorld(Simulation simulation, bool areEmbedded = false)
     {
-        _simulation = simulation;
+        (_simulation, _areEmbedded) = (simulation, areEmbedded);
         _network = new SimulatedNetwork(simulation);
         _machines = [.. Members.Select(member => simulation.AddProcess($"replica {member.Id}"))];
         _replicas = [.. Members.Select((member, i) =>
@@ -98,7 +105,7 @@ internal sealed class LeaseWorld
 
     private async Task ContendAsync(int i)
     {
-        SimulatedProcess process = _simulation.AddProcess($"contender {i}");
+        SimulatedProcess process = _areEmbedded ? _machines[i] : _simulation.AddProcess($"contender {i}");
         while (!_isOver)
         {
             RunningReplica replica = _replicas[i];
@@ -117,8 +124,9 @@ internal sealed class LeaseWorld
     private async Task ContendAsync(int i, SimulatedProcess process, RunningReplica replica)
     {
         var server = new ServerEnd(new ReplicaTransport(replica.Ensemble), _machines[i].TimeProvider, _machines[i]);
-        var transport = new FaultTransport(
-            [() => server], Faults.None, _simulation.Random.Fork($"way {i}"), process);
+        ITransport transport = _areEmbedded
+            ? server.Transport
+            : new FaultTransport([() => server], Faults.None, _simulation.Random.Fork($"way {i}"), process);
         var options = new CoordinationClientOptions
         {
             SessionTimeout = TimeSpan.FromSeconds(2),

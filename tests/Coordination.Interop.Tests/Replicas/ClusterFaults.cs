@@ -152,8 +152,7 @@ internal sealed class ClusterFaults(ReplicaCluster cluster, ClusterWork work, Ra
 
     private async Task CutAllPowerAsync()
     {
-        foreach (ReplicaProcess replica in cluster.Replicas)
-            await replica.KillAsync();
+        await Task.WhenAll(cluster.Replicas.Select(static replica => replica.KillAsync()));
         foreach (ReplicaProcess replica in cluster.Replicas)
             replica.Disk.LoseUnsynced(random);
         for (int i = 0; i < ReplicaCluster.Size; i++)

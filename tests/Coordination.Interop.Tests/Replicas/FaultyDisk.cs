@@ -114,6 +114,9 @@ internal sealed class FaultyDisk
     /// <summary>From now on every sync fails, or none does.</summary>
     public void SetFailing(bool isFailing) => Set("failing", isFailing);
 
+    /// <summary>The next sync fails with such an errno, and later ones succeed.</summary>
+    public void FailOneSync(int errno) => Set($"once-{errno}", isThere: true);
+
     /// <summary>From now on no sync returns. The task ends when one has begun.</summary>
     public Task HangAsync()
     {

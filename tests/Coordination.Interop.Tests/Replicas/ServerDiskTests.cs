@@ -10,15 +10,18 @@ public sealed class ServerDiskTests : IDisposable
 
     public void Dispose() => _folder.Delete(recursive: true);
 
-    [Fact]
-    public Task A_failed_sync_is_not_acknowledged_and_ends_the_server_with_status_1() =>
+    // A second try would succeed, although the data is lost.
+    [Theory]
+    [InlineData(5, "Input/output error")]
+    [InlineData(28, "the disk is full")]
+    public Task A_failed_sync_is_not_acknowledged_and_ends_the_server_with_status_1(int errno, string reason) =>
         RunAsync(async (server, client) =>
     {
-        server.Disk.SetFailing(true);
+        server.Disk.FailOneSync(errno);
         Task writing = client.CreateAsync("/unsynced").AsTask();
 
         Assert.Equal(1, await server.WaitForExitAsync());
-        await server.WaitForLineAsync("1.log could not be synced: Input/output error.");
+        await server.WaitForLineAsync($"1.log could not be synced: {reason}.");
         await client.DisposeAsync();
         await Assert.ThrowsAnyAsync<CoordinationException>(() => writing);
     });

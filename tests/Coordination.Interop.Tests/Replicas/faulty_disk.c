@@ -3,7 +3,8 @@
  * yet it keeps what stood there before, below FAULTY_DISK_KEPT: a test that kills the process can undo such writes, as
  * the loss of power does. While the file "full" is there, writes find no room; while "failing" is there, syncs fail;
  * while "hanging" is there, they wait, and the first one creates "hung". While "error-N" is there, writes fail with
- * that one of write_errors. A directory that was synced gets the link INODE.synced.
+ * that one of write_errors. The file "once-N" fails only the next sync with it, as Linux tells of lost data only once.
+ * A directory that was synced gets the link INODE.synced.
  *
  * A file is kept as INODE.file, a second name of it, and INODE.undo: for each write its offset, its length, the length
  * of the file before it and the number of bytes that follow, as 64-bit numbers, and the bytes that it replaced.
@@ -132,6 +133,14 @@ static int sync_by(int file, const char *name)
     if (is_there("failing")) {
         errno = EIO;
         return -1;
+    }
+    for (const int *error = write_errors; *error != 0; error++) {
+        char flag[4096];
+        snprintf(flag, sizeof flag, "%s/once-%d", getenv("FAULTY_DISK_KEPT"), *error);
+        if (unlink(flag) == 0) {
+            errno = *error;
+            return -1;
+        }
     }
     pthread_mutex_lock(&gate);
     int result = next(file);

@@ -29,7 +29,10 @@ internal sealed class OurReplicas : IReplicated
             }));
         }
 
-        ours._client = await CoordinationClient.ConnectAsync(ours._replicas[0].Transport);
+        RaftReplica? leader;
+        while ((leader = ours._replicas.Find(static replica => replica.IsLeader)) is null)
+            await Task.Delay(TimeSpan.FromMilliseconds(10));
+        ours._client = await CoordinationClient.ConnectAsync(leader.Transport);
         await ours._client.SetOrCreateAsync(Znode, ours._data);
         return ours;
     }

@@ -20,8 +20,8 @@ internal sealed class Turn(string library, int inFlight, TimeSpan measured)
     private readonly ConcurrentQueue<double> _latenciesMs = [];
     private volatile bool _isMeasured;
 
-    /// <summary>Measures with the logs in a folder, and prints the result.</summary>
-    public async Task RunAsync(string folder)
+    /// <summary>Measures with the logs in a folder, and prints the result. Returns the entries per second.</summary>
+    public async Task<double> RunAsync(string folder)
     {
         IReplicated replicas = library == Ours
             ? await OurReplicas.StartAsync(folder, FreePorts())
@@ -36,7 +36,7 @@ internal sealed class Turn(string library, int inFlight, TimeSpan measured)
         _isMeasured = false;
         if (failed >= 0)
             await callers[failed];
-        Print(Stopwatch.GetElapsedTime(began));
+        return Print(Stopwatch.GetElapsedTime(began));
     }
 
     private async Task CallAsync(IReplicated replicas)
@@ -50,7 +50,7 @@ internal sealed class Turn(string library, int inFlight, TimeSpan measured)
         }
     }
 
-    private void Print(TimeSpan time)
+    private double Print(TimeSpan time)
     {
         double[] all = [.. _latenciesMs.Order()];
         if (all.Length == 0)
@@ -59,6 +59,7 @@ internal sealed class Turn(string library, int inFlight, TimeSpan measured)
             CultureInfo.InvariantCulture,
             $"{library,-8} {inFlight,5} in flight: {all.Length / time.TotalSeconds,9:N0} per second, "
             + $"p50 {all[all.Length / 2],8:N2} ms, p99 {all[all.Length * 99L / 100],8:N2} ms"));
+        return all.Length / time.TotalSeconds;
     }
 
     private static int[] FreePorts()

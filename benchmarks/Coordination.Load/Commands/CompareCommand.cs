@@ -10,7 +10,7 @@ namespace Coordination.Load.Commands;
 
 /// <summary>
 /// <c>compare</c>: compares our servers, clients and resource pools with those of ZooKeeper, and our virtual IPs with
-/// keepalived, and checks the ratios. Each comparison takes less than three minutes.
+/// keepalived, and checks the ratios. Most comparisons take a few minutes.
 /// </summary>
 internal static class CompareCommand
 {

@@ -49,9 +49,9 @@ internal sealed class ClusterComparison(string name, ServerKind[] rivals, params
         double least = double.MaxValue;
         foreach (LoadServer cluster in clusters)
         {
-            LoadResult result = await RunOnceAsync(context, "warm-up", cluster, first);
+            double top = await Warming.RunAsync(cluster, () => RunOnceAsync(context, "warm-up", cluster, first));
             if (cluster.Name != bare)
-                least = Math.Min(least, result.Throughput);
+                least = Math.Min(least, top);
         }
 
         LoadPlan measured = load.Plan with

@@ -10,13 +10,10 @@ internal static class ClusterComparisons
     private const int Large = 1_024;
 
     private static readonly ServerKind[] Others = [ServerKind.ZooKeeperCluster, ServerKind.EtcdCluster];
-    private static readonly Bar[] OneAtATime = [Throughput(1.5, ClusterComparison.ZooKeeper)];
+    private static readonly Bar Even = new(Figures.WorstSecond, 0.5) { IsAbsolute = true, IsForEveryRound = true };
+    private static readonly Bar[] OneAtATime = [Throughput(1.5, ClusterComparison.ZooKeeper), Even];
     private static readonly Bar[] ManyInFlight =
-    [
-        Throughput(4, ClusterComparison.ZooKeeper),
-        Throughput(5, ClusterComparison.Etcd),
-        new(Figures.WorstSecond, 0.5) { IsAbsolute = true },
-    ];
+        [Throughput(4, ClusterComparison.ZooKeeper), Throughput(5, ClusterComparison.Etcd), Even];
 
     public static IComparison[] All { get; } =
     [

@@ -15,6 +15,6 @@ internal sealed record ComparisonContext(Report Report, ServerOptions Servers)
     /// <summary>The warm-up before each measured time.</summary>
     public required TimeSpan WarmUp { get; init; }
 
-    /// <summary>The warm-up before the first turn of each contestant, in which both compile their code.</summary>
+    /// <summary>The warm-up before the first turn of each contestant: see <see cref="Warming"/>.</summary>
     public required TimeSpan FirstWarmUp { get; init; }
 }

@@ -12,9 +12,11 @@ namespace Coordination.Load.Comparisons;
 internal sealed class FailoverComparison(string name, Signal signal, double mostMs) : IComparison
 {
     private const string Figure = "ms without a write";
+    private const string Errors = "errors of clients";
     private const int TurnsPerRound = 3;
     private const int UsualTickMs = 50;
     private static readonly ServerKind[] Kinds = [ServerKind.OursCluster, ServerKind.ZooKeeperCluster];
+    private static readonly Bar NoErrors = new(Errors, 0, IsMost: true) { IsAbsolute = true, IsForEveryRound = true };
 
     public string Name => name;
 
@@ -27,18 +29,20 @@ internal sealed class FailoverComparison(string name, Signal signal, double most
             {
                 await using LoadServer cluster = await LoadServer.StartAsync(kind, context.Servers);
                 board ??= new Scoreboard(name, cluster.Name);
-                board.Add(Figure, cluster.Name, await MeasureAsync(context, cluster));
+                await MeasureAsync(context, cluster, board);
             }
         }
 
         board?.Judge(new Bar(Figure, 1, IsMost: true), context.Report);
+        bool isSmooth = signal != Signal.Terminate || board?.Judge(NoErrors, context.Report) == true;
 
         // Only time-outs show that a leader is stopped, so its bar goes with the heartbeat.
         double most = signal == Signal.Stop ? mostMs * (context.Servers.TickMs ?? UsualTickMs) / UsualTickMs : mostMs;
-        return board?.Judge(new Bar(Figure, most, IsMost: true) { IsAbsolute = true }, context.Report) ?? false;
+        var bar = new Bar(Figure, most, IsMost: true) { IsAbsolute = true };
+        return board?.Judge(bar, context.Report) == true && isSmooth;
     }
 
-    private async Task<double> MeasureAsync(ComparisonContext context, LoadServer cluster)
+    private async Task MeasureAsync(ComparisonContext context, LoadServer cluster, Scoreboard board)
     {
         // The cluster was in use, so the code of a write is compiled.
         var plan = new LoadPlan { Operation = LoadOperation.Set, Znodes = 10, WarmUp = context.WarmUp };
@@ -49,7 +53,9 @@ internal sealed class FailoverComparison(string name, Signal signal, double most
         long began = Stopwatch.GetTimestamp();
         Signals.Send(cluster.ProcessIds[0], signal);
         double passed = probe.LongestGap(began).TotalMilliseconds;
-        context.Report.Say(FormattableString.Invariant($"{name}: {cluster.Name}: {passed:0} ms"));
-        return passed;
+        context.Report.Say(
+            FormattableString.Invariant($"{name}: {cluster.Name}: {passed:0} ms, {probe.Errors} errors"));
+        board.Add(Figure, cluster.Name, passed);
+        board.Add(Errors, cluster.Name, probe.Errors);
     }
 }

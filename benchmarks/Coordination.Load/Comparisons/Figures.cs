@@ -15,13 +15,20 @@ internal static class Figures
     /// <summary>The throughput of the worst second as a share of the mean.</summary>
     public const string WorstSecond = "worst second";
 
+    /// <exception cref="IOException">The load had errors, so its figures say nothing.</exception>
     public static void Add(Scoreboard board, string contestant, LoadResult result)
     {
+        result.RequireNoErrors(contestant);
         board.Add(Throughput, contestant, result.Throughput);
         board.Add(PerServerCore, contestant, result.PerServerCore ?? 0);
         board.Add(PerClientCore, contestant, result.PerClientCore ?? 0);
-        board.Add(MedianUs, contestant, result.Tally.Latency.PercentileUs(50));
+        board.Add(MedianUs, contestant, LatencyUs(result, 50));
         board.Add(WorstSecond, contestant, result.WorstSecond / Math.Max(1, result.Throughput));
-        board.Add(P99Us, contestant, result.Tally.Latency.PercentileUs(99));
+        board.Add(P99Us, contestant, LatencyUs(result, 99));
     }
+
+    // A server that answers nothing has not been fast.
+    private static double LatencyUs(LoadResult result, double percent) => result.Tally.Latency.Count == 0
+        ? result.Plan.Measured.TotalMicroseconds
+        : result.Tally.Latency.PercentileUs(percent);
 }

@@ -57,7 +57,10 @@ internal sealed class LoadComparison(string name, LoadPlan plan, params Bar[] ba
         LoadPlan first = plan with { WarmUp = context.WarmUp, Measured = context.FirstWarmUp };
         double least = double.MaxValue;
         foreach (LoadServer server in servers)
-            least = Math.Min(least, (await RunOnceAsync(context, $"{name}, warm-up", server, first)).Throughput);
+        {
+            double top = await Warming.RunAsync(server, () => RunOnceAsync(context, $"{name}, warm-up", server, first));
+            least = Math.Min(least, top);
+        }
 
         LoadPlan measured = plan with
         {

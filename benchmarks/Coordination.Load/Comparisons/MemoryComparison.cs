@@ -7,8 +7,8 @@ using Coordination.Load.Servers;
 namespace Coordination.Load.Comparisons;
 
 /// <summary>
-/// Compares the resident memory of filled servers. ZooKeeper's is read after a full collection, which releases unused
-/// memory; ours as it is.
+/// Compares the resident memory of filled servers. Ours is read as it is, and ZooKeeper's after a full collection. Java
+/// then keeps up to 70 % of its heap free by default. So a second figure, without a bar, has at most 10 % free.
 /// </summary>
 /// <param name="name">The comparison's name.</param>
 /// <param name="ours">The kind of our server.</param>
@@ -18,6 +18,7 @@ internal sealed class MemoryComparison(
     string name, ServerKind ours, double ratio, Func<LoadServer, IDisposable> fill) : IComparison
 {
     private const string Figure = "resident memory, KiB";
+    private const string Tight = "resident memory with a tight Java heap, KiB";
 
     public string Name => name;
 
@@ -37,31 +38,43 @@ internal sealed class MemoryComparison(
                 context.Report.Say(Line(
                     server.Name, $"filled in {Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s",
                     ProcessFigures.MemoryOf(process)));
-                await SettleAsync(kind, process);
+                await SettleAsync(server);
                 long full = ProcessFigures.MemoryOf(process);
                 context.Report.Say(Line(server.Name, "settled", full));
                 board.Add(Figure, server.Name, full / 1024);
+                board.Add(Tight, server.Name, (server.IsZooKeeper ? await TightenAsync(server) : full) / 1024);
             }
+
+            if (server.IsZooKeeper)
+                board.ShowShare(Tight, server.Name, context.Report);
         }
 
         return board?.Judge(new Bar(Figure, ratio, IsMost: true), context.Report) ?? false;
     }
 
     /// <summary>Makes a server release unused memory.</summary>
-    public static async Task SettleAsync(ServerKind kind, int process)
+    public static async Task SettleAsync(LoadServer server)
     {
-        if (kind is ServerKind.ZooKeeperInMemory or ServerKind.ZooKeeper)
-        {
-            var start = new ProcessStartInfo("jcmd", [process.ToString(CultureInfo.InvariantCulture), "GC.run"])
-            {
-                RedirectStandardOutput = true,
-            };
-            using Process collection =
-                Process.Start(start) ?? throw new InvalidOperationException("jcmd did not start.");
-            await collection.WaitForExitAsync();
-        }
-
+        if (server.IsZooKeeper)
+            await TellJavaAsync(server, "GC.run");
         await Task.Delay(TimeSpan.FromSeconds(3));
+    }
+
+    private static async Task<long> TightenAsync(LoadServer server)
+    {
+        await TellJavaAsync(server, "VM.set_flag MinHeapFreeRatio 5");
+        await TellJavaAsync(server, "VM.set_flag MaxHeapFreeRatio 10");
+        await SettleAsync(server);
+        return ProcessFigures.MemoryOf(server.ProcessId ?? 0); // It was started here.
+    }
+
+    private static async Task TellJavaAsync(LoadServer server, string command)
+    {
+        var start = new ProcessStartInfo("jcmd", $"{server.ProcessId} {command}") { RedirectStandardOutput = true };
+        using Process told = Process.Start(start) ?? throw new InvalidOperationException("jcmd did not start.");
+        await told.WaitForExitAsync();
+        if (told.ExitCode != 0)
+            throw new IOException($"jcmd {command} ended with exit code {told.ExitCode}.");
     }
 
     private static string Line(string server, string when, long bytes) => string.Format(

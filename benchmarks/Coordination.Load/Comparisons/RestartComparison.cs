@@ -39,9 +39,10 @@ internal sealed class RestartComparison(string name, ServerKind ours, double mos
             for (int servers = isFresh ? context.Rounds : 1; servers > 0; servers--)
             {
                 await using LoadServer server = await LoadServer.StartAsync(kind, context.Servers);
+                context.Report.Say(FormattableString.Invariant($"{name}: {server.Name}: creating {Znodes:N0} znodes"));
                 Filling.Znodes(server.EndPoint, Znodes).Dispose();
                 if (MemoryRatio is not null)
-                    board.Add(Memory, contestant, await MeasureMemoryAsync(kind, server));
+                    board.Add(Memory, contestant, await MeasureMemoryAsync(server));
                 for (int starts = isFresh ? 1 : context.Rounds; starts > 0; starts--)
                     board.Add(Start, contestant, await MeasureStartAsync(server, context));
             }
@@ -52,10 +53,10 @@ internal sealed class RestartComparison(string name, ServerKind ours, double mos
         return board.Judge(new Bar(Start, mostMs, IsMost: true) { IsAbsolute = true }, context.Report) && isSmall;
     }
 
-    private static async Task<double> MeasureMemoryAsync(ServerKind kind, LoadServer server)
+    private static async Task<double> MeasureMemoryAsync(LoadServer server)
     {
-        await MemoryComparison.SettleAsync(kind, server.ProcessId ?? 0); // It was started here.
-        return ProcessFigures.MemoryOf(server.ProcessId ?? 0) / 1024.0;
+        await MemoryComparison.SettleAsync(server);
+        return ProcessFigures.MemoryOf(server.ProcessId ?? 0) / 1024.0; // It was started here.
     }
 
     private async Task<double> MeasureStartAsync(LoadServer server, ComparisonContext context)

@@ -22,6 +22,9 @@ internal sealed class WriteProbe(IPEndPoint[] members, ZPath znode) : IDisposabl
     private readonly byte[] _write = RawConnection.Frame(new SetDataRequest(znode, new byte[100], -1));
     private readonly RawConnection?[] _connections = new RawConnection?[members.Length];
 
+    /// <summary>The number of refused writes, and of connections that ended with a session.</summary>
+    public int Errors { get; private set; }
+
     /// <summary>
     /// The longest time without an answer after a moment. This time contains the loss of the leader, as a leader that
     /// is told to end may answer for a while.
@@ -80,12 +83,15 @@ internal sealed class WriteProbe(IPEndPoint[] members, ZPath znode) : IDisposabl
             while (connection.TryTake(out ReadOnlySpan<byte> frame))
             {
                 AnswerDecoder.ReadHeader(frame, out ReplyHeader header);
-                if (connection.TryMatch(header, out long sentAt) && header.Code == ErrorCode.Ok && sentAt > sentAfter)
+                if (!connection.TryMatch(header, out long sentAt) || header.Code != ErrorCode.Ok)
+                    Errors++;
+                else if (sentAt > sentAfter)
                     return true;
             }
         }
         catch (Exception ended) when (ended is SocketException or IOException)
         {
+            Errors += _connections[member] is null ? 0 : 1;
             _connections[member]?.Dispose();
             _connections[member] = null;
         }

@@ -107,6 +107,7 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
         phases.BeginTurn();
         LoadResult result = await RawGenerator.RunAsync(server, plan, phases.OnAnswer);
         context.Report.Row($"{name}, {contestant}", $"{GeneratorKind.Raw}", server.Name, result);
+        result.RequireNoErrors(contestant);
         await phases.EndTurnAsync();
     }
 

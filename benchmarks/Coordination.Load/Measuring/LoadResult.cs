@@ -20,4 +20,11 @@ internal sealed record LoadResult(LoadPlan Plan, LoadTally Tally, CpuMeter Cpu)
 
     /// <summary>Operations per second and core of the generator.</summary>
     public double? PerClientCore => Cpu.ClientCores is > 0 and var cores ? Throughput / cores : null;
+
+    /// <exception cref="IOException">An operation was refused or answered wrongly.</exception>
+    public void RequireNoErrors(string contestant)
+    {
+        if (Tally.Errors > 0)
+            throw new IOException($"{contestant} had {Tally.Errors} errors. The first was: {Tally.FirstError}.");
+    }
 }

@@ -19,4 +19,9 @@ internal interface IRawWorkload
     void OnTick(long now)
     {
     }
+
+    /// <summary>Called once, when the measured time is over.</summary>
+    void OnOver(long now)
+    {
+    }
 }

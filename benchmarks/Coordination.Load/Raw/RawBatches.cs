@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Coordination.Protocol;
 
 namespace Coordination.Load.Raw;
@@ -7,10 +8,11 @@ internal static class RawBatches
 {
     private const int InFlight = 500;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan BatchPatience = TimeSpan.FromMinutes(2);
 
     /// <summary>Sends the requests, many at a time, and waits for all answers. Events are skipped.</summary>
     /// <returns>The number of requests.</returns>
-    /// <exception cref="IOException">A request was refused, or the server ended the connection.</exception>
+    /// <exception cref="IOException">A request was refused or not answered, or the connection ended.</exception>
     public static int AskAll(this RawConnection connection, IEnumerable<byte[]> requests)
     {
         int count = 0;
@@ -42,8 +44,11 @@ internal static class RawBatches
 
     private static void Await(RawConnection connection, int mostInFlight)
     {
+        long began = Stopwatch.GetTimestamp();
         while (connection.InFlight > mostInFlight)
         {
+            if (Stopwatch.GetElapsedTime(began) > BatchPatience)
+                throw new IOException($"{connection.InFlight} requests are unanswered after {BatchPatience}.");
             connection.Flush();
             connection.Socket.WaitToReceive(TimeSpan.FromMilliseconds(10));
             if (!connection.Receive())

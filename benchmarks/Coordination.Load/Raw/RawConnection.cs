@@ -46,6 +46,9 @@ internal sealed class RawConnection : IDisposable
     /// <summary>The number of unanswered requests.</summary>
     public int InFlight => _nextXid - _oldestXid;
 
+    /// <summary>The times of the unanswered requests.</summary>
+    public IEnumerable<long> Unanswered => _sentAt;
+
     /// <summary>Whether the socket has not accepted all bytes yet.</summary>
     public bool IsBlocked => _sendStart < _sendEnd;
 

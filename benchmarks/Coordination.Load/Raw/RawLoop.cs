@@ -74,6 +74,8 @@ internal sealed class RawLoop(IRawWorkload workload, LoadWindow window) : IDispo
                 workload.OnTick(now);
             }
         }
+
+        workload.OnOver(Stopwatch.GetTimestamp());
     }
 
     private TimeSpan PauseAfter(long lastTick)

@@ -75,6 +75,13 @@ internal sealed class RequestWorkload(IReadOnlyList<IPEndPoint> servers, LoadPla
             _loop!.Send(_connections[burst % _connections.Length]); // Not null: it has started.
     }
 
+    // A stall that lasts until the end would otherwise be in no percentile.
+    public void OnOver(long now)
+    {
+        foreach (long sentAt in _connections.SelectMany(static connection => connection.Unanswered))
+            tally.Latency.Record(now - sentAt);
+    }
+
     private void Ask(RawConnection connection, int count, long now)
     {
         for (int i = 0; i < count; i++)

@@ -44,8 +44,11 @@ internal sealed class SessionWorkload(IPEndPoint server, LoadPlan plan, LoadTall
             {
                 tally.Fail("a session was refused");
             }
+            else
+            {
+                tally.Record(openedAt, now);
+            }
 
-            tally.Record(openedAt, now);
             connection.Ask(_close, now);
             _loop!.Send(connection); // Not null: it has started.
         }

@@ -12,5 +12,8 @@ internal sealed record Bar(string Figure, double Ratio, bool IsMost = false)
     /// <summary>Whether our figure itself is compared with the bar, without the others.</summary>
     public bool IsAbsolute { get; init; }
 
+    /// <summary>Whether an absolute bar is for our worst round, and not for the median.</summary>
+    public bool IsForEveryRound { get; init; }
+
     public bool IsMetBy(double ratio) => IsMost ? ratio <= Ratio : ratio >= Ratio;
 }

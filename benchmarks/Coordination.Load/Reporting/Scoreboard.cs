@@ -27,6 +27,8 @@ internal sealed class Scoreboard(string comparison, string ours, string? best = 
     {
         bool isMet = true;
         List<double> own = _values[(bar.Figure, ours)];
+        if (bar is { IsAbsolute: true, IsForEveryRound: true })
+            return JudgeAlone(bar, bar.IsMost ? own.Max() : own.Min(), report);
         if (bar.IsAbsolute)
             return JudgeAlone(bar, Median(own), report);
         foreach (((string figure, string other), List<double> theirs) in _values)

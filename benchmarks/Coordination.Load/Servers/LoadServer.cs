@@ -44,6 +44,9 @@ internal sealed class LoadServer : IAsyncDisposable
     /// <summary>Whether the server speaks etcd's protocol instead of ZooKeeper's.</summary>
     public bool IsEtcd { get; private init; }
 
+    /// <summary>Whether it is a ZooKeeper that was started here.</summary>
+    public bool IsZooKeeper { get; private init; }
+
     /// <summary>Whether the server stores znodes.</summary>
     public bool HasZnodes { get; private init; } = true;
 
@@ -102,6 +105,7 @@ internal sealed class LoadServer : IAsyncDisposable
         long began = Stopwatch.GetTimestamp();
         var server = new LoadServer(NameOf(kind, parent), endPoint, Run(start, folder))
         {
+            IsZooKeeper = kind is ServerKind.ZooKeeper or ServerKind.ZooKeeperInMemory,
             HasZnodes = kind is not (ServerKind.Bare or ServerKind.BareDurable or ServerKind.BareDurableApart
                 or ServerKind.BareDurableWithSegments or ServerKind.BareCluster),
             DataDirectory = ServerProgram.DataDirectory(folder.FullName),
@@ -133,6 +137,7 @@ internal sealed class LoadServer : IAsyncDisposable
             var endPoint = new IPEndPoint(IPAddress.Loopback, ports[i].Client);
             members.Add(new LoadServer(name, endPoint, process)
             {
+                IsZooKeeper = kind == ServerKind.ZooKeeperCluster,
                 IsEtcd = kind == ServerKind.EtcdCluster,
                 HasZnodes = kind != ServerKind.EtcdCluster,
             });

@@ -109,7 +109,7 @@ internal sealed class FaultDriver(
         process.JumpWallClock(_clockJumps.Chance(0.5) ? by : -by);
     }
 
-    // One that extended another could outlast MaxPartition.
+    // A partition that extends another could outlast MaxPartition.
     private void Partition(FaultTransport transport, TimeSpan time)
     {
         if (transport.IsCut)

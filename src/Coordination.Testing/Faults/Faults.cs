@@ -154,7 +154,7 @@ public sealed class Faults
 
     /// <summary>
     /// Partitions per minute and process. A partition cuts the process off from its ensemble, in one direction or both.
-    /// Default: 0.
+    /// None begins while the process is cut off. Default: 0.
     /// </summary>
     public double PartitionsPerMinute { get; set; }
 

@@ -67,7 +67,7 @@ internal readonly struct PlainWrites(
         if (head.IsLogged)
         {
             requests.Expect(new PendingAnswer(head.Xid, head.WireOp, receivedAt) { Bytes = head.FrameBytes });
-            ensemble.Requests.Admit(head.Own, request); // It takes the next one, so lent data is never parked.
+            ensemble.Requests.Admit(head.Own, request); // The caller has checked that it parks nothing.
             return true;
         }
 

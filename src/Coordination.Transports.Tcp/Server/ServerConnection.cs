@@ -255,12 +255,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
                 _idle.OnReceived(Options.TimeProvider);
                 _server.Counters.CountReceivedBytes(count);
                 while (!Take())
-                {
-                    _sends.Flush();
-                    lock (_sends.Gate)
-                        OnBuffersChanged(); // A long send has made room, and pings must be heard during it.
-                    await _reading!.WaitAsync().ConfigureAwait(false); // Not null: it is shut.
-                }
+                    await WaitForRoomAsync().ConfigureAwait(false);
 
                 _socket.Flush(_sends);
                 if (_received.HasBegunLongFrame(count) && _socket.SlowLane is { } lane)
@@ -315,6 +310,14 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
             CountBytes();
             return taken == 0;
         }
+    }
+
+    private ValueTask WaitForRoomAsync()
+    {
+        _sends.Flush();
+        lock (_sends.Gate)
+            OnBuffersChanged(); // A long send has made room, and pings must be heard during it.
+        return _reading!.WaitAsync(); // Not null: Take has shut it.
     }
 
     private bool HasRoom() =>

@@ -1,4 +1,5 @@
 using Coordination.Raft.Internal;
+using Coordination.Raft.Log;
 using Coordination.Raft.Messages;
 
 namespace Coordination.Raft.Roles;
@@ -35,6 +36,9 @@ internal static class Following
     public static void On(CoreState state, byte from, AppendRequest request)
     {
         Hear(state, from);
+        if (Contradicts(request, state.Log))
+            return;
+
         // Committed entries are the same on all members.
         bool hasPrevious = request.Previous.Index < state.Log.Commit || state.Log.Has(request.Previous);
         if (!hasPrevious && !PlantedRaftBugs.IsOn(PlantedRaftBugs.IgnoresPrevious))
@@ -109,6 +113,17 @@ internal static class Following
     {
         state.Log.CommitTo(index);
         state.Members.Settle(index);
+    }
+
+    /// <summary>
+    /// Whether a request has another entry in place of the last committed one. Then its leader is deposed, but this
+    /// member has forgotten the later term: its snapshot was durable before that term, and it crashed in between.
+    /// </summary>
+    private static bool Contradicts(AppendRequest request, RaftLog log)
+    {
+        long place = log.Commit - request.Previous.Index - 1;
+        return place >= 0 && place < request.Entries.Length
+            && request.Entries.Span[(int)place].Term != log.Committed.Term;
     }
 
     private static void Install(CoreState state, SnapshotReceived snapshot)

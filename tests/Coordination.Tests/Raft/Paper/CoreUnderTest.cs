@@ -13,15 +13,13 @@ internal sealed class CoreUnderTest
     /// <param name="voters">How many members vote, this one among them.</param>
     /// <param name="terms">The terms of its entries after the first, which is of term 1.</param>
     public CoreUnderTest(int voters, params long[] terms)
+        : this(DiskOf(voters, terms))
     {
-        var members = new Membership(
-            [.. Enumerable.Range(1, voters).Select(id => RaftWorld.MemberOf(id, MemberRoles.Voter))]);
-        var entries = new List<Entry> { new(1, 1, EntryKind.Members, MembershipCodec.Encode(members)) };
-        foreach (long term in terms)
-            entries.Add(EntryOf(entries.Count + 1, term));
-        var disk = new HardState(entries[^1].Term, 0, 1);
-        Core = new RaftCore(
-            new RaftConfig { Id = 1 }, new RestoredState(disk, default, null, default, entries.ToArray()), seed: 1);
+    }
+
+    public CoreUnderTest(RestoredState disk)
+    {
+        Core = new RaftCore(new RaftConfig { Id = 1 }, disk, seed: 1);
         Take();
     }
 
@@ -98,6 +96,16 @@ internal sealed class CoreUnderTest
         List<(byte, T)> sent = [.. Sent.Where(sent => sent.Message is T).Select(sent => (sent.To, (T)sent.Message))];
         Sent.Clear();
         return sent;
+    }
+
+    private static RestoredState DiskOf(int voters, long[] terms)
+    {
+        var members = new Membership(
+            [.. Enumerable.Range(1, voters).Select(id => RaftWorld.MemberOf(id, MemberRoles.Voter))]);
+        var entries = new List<Entry> { new(1, 1, EntryKind.Members, MembershipCodec.Encode(members)) };
+        foreach (long term in terms)
+            entries.Add(EntryOf(entries.Count + 1, term));
+        return new RestoredState(new HardState(entries[^1].Term, 0, 1), default, null, default, entries.ToArray());
     }
 
     private void Take()

@@ -27,6 +27,7 @@ internal static class FlagFault
         ["--peer-tls-cert"] = File,
         ["--peer-tls-key"] = File,
         ["--peer-tls-ca"] = Authorities,
+        ["--peer-rollout"] = "accept-secret, use-secret, accept-tls, use-tls or none",
         ["--backup"] = "the path of a file",
         ["--restore"] = File,
         ["--import"] = Folder,
@@ -59,6 +60,7 @@ internal static class FlagFault
     {
         [nameof(RaftReplicaOptions.Directory)] = "--data",
         [nameof(RaftReplicaOptions.Peers)] = "--peers",
+        [nameof(RaftReplicaOptions.PeerRollout)] = "--peer-rollout",
         [nameof(RaftReplicaOptions.Tick)] = "--tick-ms",
         [nameof(EnsembleOptions.MinSessionTimeout)] = "--min-session-ms",
         [nameof(EnsembleOptions.MaxSessionTimeout)] = "--max-session-ms",
@@ -94,6 +96,10 @@ internal static class FlagFault
                 "--accepted-peer-secret-file needs --peer-secret-file",
                 StringComparison.Ordinal)
             .Replace("PeerSecret nor PeerTls", "--peer-secret-file nor --peer-tls-cert", StringComparison.Ordinal)
+            .Replace("during PeerRollout", "during --peer-rollout", StringComparison.Ordinal)
+            .Replace("needs PeerSecret", "needs --peer-secret-file", StringComparison.Ordinal)
+            .Replace("needs PeerTls", "needs --peer-tls-cert", StringComparison.Ordinal)
+            .Replace("excludes AcceptedPeerSecret", "excludes --accepted-peer-secret-file", StringComparison.Ordinal)
             .ReplaceLineEndings(" ");
     }
 

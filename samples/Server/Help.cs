@@ -15,6 +15,8 @@ internal static class Help
           --accepted-peer-secret-file F      a second secret, accepted while the secret is changed    (none)
           --peer-tls-cert PEM, --peer-tls-key PEM, --peer-tls-ca PEM
                                              replicas speak TLS and prove themselves by certificates  (none)
+          --peer-rollout R                   accept-secret, use-secret, accept-tls or use-tls: a round of
+                                             switching the secret or TLS on while the cluster runs    (none)
           --reconfig                         a super user may add and remove replicas by ZooKeeper's reconfig
           --auto-join                        a replica with an empty --data adds itself, or replaces a lost one;
                                              without either flag, the ids and addresses in --peers are binding

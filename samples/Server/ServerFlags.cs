@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
 using System.Security.Cryptography;
 using Coordination.Ensemble;
 using Coordination.Transports.InMemory;
@@ -29,10 +28,12 @@ internal sealed class ServerFlags
     private static readonly string[] OfReplicas =
     [
         "--id", "--peers", "--peer-secret-file", "--peer-tls-cert", "--peer-tls-key", "--peer-tls-ca",
-        "--accepted-peer-secret-file", "--backup", "--restore", "--import", "--import-log", "--salvage",
+        "--accepted-peer-secret-file", "--peer-rollout",
+        "--backup", "--restore", "--import", "--import-log", "--salvage",
     ];
 
     private readonly ILogger _logger;
+    private readonly PeerProtection _peers;
     private readonly Dictionary<string, string> _saslUsers = new(StringComparer.Ordinal);
     private IPAddress _address = IPAddress.Loopback;
     private int _port = CoordinationServerOptions.DefaultPort;
@@ -44,13 +45,11 @@ internal sealed class ServerFlags
     private string? _key;
     private AuthorityFile? _authorities;
     private ClientCertificateMode _clientCertificates;
-    private string? _peerCertificate;
-    private string? _peerKey;
-    private AuthorityFile? _peerAuthorities;
 
     private ServerFlags(ILogger logger, bool isDurable)
     {
         _logger = logger;
+        _peers = new PeerProtection(logger);
         Ensemble = isDurable ? new RaftReplicaOptions { RefuseDamagedSnapshot = true } : new InMemoryEnsembleOptions();
     }
 
@@ -184,9 +183,11 @@ internal sealed class ServerFlags
             && Is(own.PeerSecret = File.ReadAllText(value).Trim()),
         "--accepted-peer-secret-file" => Durable is { } own && File.Exists(value)
             && Is(own.AcceptedPeerSecret = File.ReadAllText(value).Trim()),
-        "--peer-tls-cert" => CanRead(value) && Is(_peerCertificate = value),
-        "--peer-tls-key" => CanRead(value) && Is(_peerKey = value),
-        "--peer-tls-ca" => File.Exists(value) && !(_peerAuthorities = AuthorityFile.Open(value)).WasEmpty,
+        "--peer-tls-cert" => CanRead(value) && Is(_peers.Certificate = value),
+        "--peer-tls-key" => CanRead(value) && Is(_peers.Key = value),
+        "--peer-tls-ca" => File.Exists(value) && !(_peers.Authorities = AuthorityFile.Open(value)).WasEmpty,
+        "--peer-rollout" => Durable is { } own && PeerProtection.RolloutOf(value) is { } round
+            && Is(own.PeerRollout = round),
         "--backup" => value.Length > 0 && Is(Stored.Backup = value),
         "--restore" => CanRead(value) && Is(Stored.Restored = value),
         "--import" => Directory.Exists(value) && Is(Stored.Imported = value),
@@ -273,20 +274,10 @@ internal sealed class ServerFlags
                 replica.Tick = TimeSpan.FromMilliseconds(heartbeat);
             tickMs = UsualTickMs;
             replica.FixedPeers = !replica.AllowReconfiguration && !replica.AutoJoin;
-            if (replica.PeerSecret is "")
-                return "--peer-secret-file names an empty file.";
-            if (!TrySecure(replica))
-                return "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of use only together.";
+        }
 
-            // The replica refuses this too, but only after the filling, which may take minutes.
-            if (Stored.HasSource && replica is { PeerSecret: null, PeerTls: null }
-                && replica.Peers.Any(peer => peer.Id == replica.Replica && IsBeyondLoopback(peer.Address)))
-                return "--peers puts this replica on a network, which needs --peer-secret-file or --peer-tls-cert.";
-        }
-        else if ((_peerCertificate ?? _peerKey) is not null || _peerAuthorities is not null)
-        {
-            return "--peer-tls-cert, --peer-tls-key and --peer-tls-ca are of no use without --peers.";
-        }
+        if (_peers.Finish(Durable, Stored.HasSource) is { } unprotected)
+            return unprotected;
 
         // Longer requests are of use only if a znode may be as long.
         if (Server.MaxFrameBytes > EnsembleLimits.DefaultBytes)
@@ -309,20 +300,6 @@ internal sealed class ServerFlags
         return null;
     }
 
-    private static bool IsBeyondLoopback(string address)
-    {
-        string host = address[..Math.Max(0, address.LastIndexOf(':'))].Trim('[', ']');
-        try
-        {
-            return host.Length > 0 && !IPAddress.IsLoopback(
-                IPAddress.TryParse(host, out IPAddress? ip) ? ip : Dns.GetHostAddresses(host)[0]);
-        }
-        catch (Exception error) when (error is SocketException or ArgumentException)
-        {
-            return false; // The replica reports a wrong name.
-        }
-    }
-
     /// <summary>If the wrong bound of sessions is a default, names the flag that has made it wrong.</summary>
     private string WithCause(string fault)
     {
@@ -332,24 +309,6 @@ internal sealed class ServerFlags
         return Ensemble.MinSessionTimeout > Ensemble.MaxSessionTimeout
             ? $"--min-session-ms is {_minSessionMs}, but the default of {fault}"
             : $"--tick-ms is {_tickMs}, so the default of {fault}";
-    }
-
-    /// <summary>
-    /// Sets certificates for the connections between replicas, if there are any. Returns false if a file is missing.
-    /// </summary>
-    private bool TrySecure(RaftReplicaOptions replica)
-    {
-        if (_peerCertificate is null && _peerKey is null && _peerAuthorities is null)
-            return true;
-        if (_peerCertificate is null || _peerKey is null || _peerAuthorities?.Read is not { } readAuthorities)
-            return false;
-        var certificate = new PemCertificate(_peerCertificate, _peerKey, _logger);
-        replica.PeerTls = new PeerTlsOptions
-        {
-            Certificate = () => certificate.Current,
-            Authorities = readAuthorities,
-        };
-        return true;
     }
 
     /// <summary>The first fault of the options, with the name of its flag; null if there is none.</summary>

@@ -62,4 +62,5 @@ internal static class EventIds
     public const int ImportLogHasHole = 5074;
     public const int ImportLeftFileOut = 5075;
     public const int RestoredBesideCluster = 5076;
+    public const int PeerRolloutUnfinished = 5077;
 }

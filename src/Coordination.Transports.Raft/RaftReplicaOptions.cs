@@ -90,15 +90,7 @@ public sealed class RaftReplicaOptions : EnsembleOptions
             faults.AddError($"Peers may name {Membership.MostMembers} members, with numbers up to {MostReplicas}.");
         if (Peers.Count > 0 && Peers.Count(peer => peer.Id == Replica) != 1)
             faults.AddError($"Peers must name this replica once, under its number {Replica}.");
-        // The binder of configurations silently skips what it cannot read. Each member would then be an ensemble.
-        if (Peers.Count == 0 && (!string.IsNullOrEmpty(PeerSecret) || PeerTls is not null || FindAddress is not null))
-            faults.AddError("Peers is empty, although PeerSecret, PeerTls or FindAddress is set for a cluster.");
-        if (Peers.Count == 0 && AllowUnauthenticatedPeers)
-            faults.AddError("Peers is empty, although AllowUnauthenticatedPeers is set for a cluster.");
-        if (!string.IsNullOrEmpty(AcceptedPeerSecret) && string.IsNullOrEmpty(PeerSecret))
-            faults.AddError("AcceptedPeerSecret is set without PeerSecret.");
-        if (PeerTls is { Certificate: null } or { Authorities: null })
-            faults.AddError("PeerTls needs both Certificate and Authorities; a configuration cannot set them.");
+        ValidateProtection(faults);
         foreach (AuthId id in LocalIdentities.Where(id => id is not { Scheme: "x509" or "sasl", Id.Length: > 0 }))
             faults.AddError($"LocalIdentities has an entry of '{id.Scheme}'; each needs x509 or sasl, and an Id.");
         int voters = Peers.Count(peer => !peer.IsObserver);
@@ -187,9 +179,14 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     public PeerTlsOptions? PeerTls { get; set; }
 
     /// <summary>
+    /// Switches <see cref="PeerSecret"/> or <see cref="PeerTls"/> on or off while the cluster runs. Default: none.
+    /// </summary>
+    public PeerRollout PeerRollout { get; set; }
+
+    /// <summary>
     /// Whether this member may use a network without <see cref="PeerSecret"/> and <see cref="PeerTls"/>. Then any
     /// program that reaches its address can read and change all data. If false, a member without either must have a
-    /// loopback address in <see cref="Peers"/>. Default: false.
+    /// loopback address in <see cref="Peers"/>. What <see cref="PeerRollout"/> names does not count. Default: false.
     /// </summary>
     public bool AllowUnauthenticatedPeers { get; set; }
 
@@ -235,4 +232,27 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     internal IReplicaObserver? Observer { get; set; }
 
     internal static bool IsTick(TimeSpan tick) => tick >= ShortestTick && tick <= LongestTick;
+
+    private void ValidateProtection(ValidateOptionsResultBuilder faults)
+    {
+        // The binder of configurations silently skips what it cannot read. Each member would then be an ensemble.
+        if (Peers.Count == 0 && (!string.IsNullOrEmpty(PeerSecret) || PeerTls is not null || FindAddress is not null))
+            faults.AddError("Peers is empty, although PeerSecret, PeerTls or FindAddress is set for a cluster.");
+        if (Peers.Count == 0 && AllowUnauthenticatedPeers)
+            faults.AddError("Peers is empty, although AllowUnauthenticatedPeers is set for a cluster.");
+        if (!string.IsNullOrEmpty(AcceptedPeerSecret) && string.IsNullOrEmpty(PeerSecret))
+            faults.AddError("AcceptedPeerSecret is set without PeerSecret.");
+        if (PeerTls is { Certificate: null } or { Authorities: null })
+            faults.AddError("PeerTls needs both Certificate and Authorities; a configuration cannot set them.");
+        if (!Enum.IsDefined(PeerRollout))
+            faults.AddError($"PeerRollout is {PeerRollout}, which names no round.");
+        if (PeerRollout is PeerRollout.AcceptTls or PeerRollout.UseTls && PeerTls is null)
+            faults.AddError("PeerRollout names a round of TLS, which needs PeerTls.");
+        if (PeerRollout is not (PeerRollout.AcceptSecret or PeerRollout.UseSecret))
+            return;
+        if (string.IsNullOrEmpty(PeerSecret))
+            faults.AddError("PeerRollout names a round of the secret, which needs PeerSecret.");
+        if (!string.IsNullOrEmpty(AcceptedPeerSecret))
+            faults.AddError("PeerRollout names a round of the secret, which excludes AcceptedPeerSecret.");
+    }
 }

@@ -10,7 +10,7 @@ namespace Coordination.Transports.Raft.Peers;
 /// incarnation 16 | cluster 16 | nonce 32</c>. The other one answers with its own hello and a proof. Then the dialling
 /// replica sends its proof. A proof is the HMAC-SHA256 of the sender's hello and then the other one, under the shared
 /// secret. Each hello has a new nonce, so no proof can be used again. Without a secret the key is empty. While the
-/// secret is being changed, a replica also accepts proofs under a second one.
+/// secret is being changed or switched on, a replica also accepts proofs under a second key.
 /// </summary>
 /// <remarks>
 /// Each side names the range of protocol versions that it speaks. What follows the proofs has the newest version that
@@ -18,8 +18,10 @@ namespace Coordination.Transports.Raft.Peers;
 /// </remarks>
 internal static class PeerHandshake
 {
+    /// <summary>The first byte of TLS (RFC 8446 §5.1). No hello begins with it.</summary>
+    public const byte TlsHandshakeRecord = 22;
+
     private const ulong Magic = 0x52454550_524f4f43; // "COORPEER"
-    private const byte TlsHandshakeRecord = 22; // RFC 8446 §5.1
     private const byte Version = 1;
     private const int GuidBytes = 16;
     private const int OldestVersionAt = 8;
@@ -39,7 +41,7 @@ internal static class PeerHandshake
     /// The other side is not the expected replica, has another tick, or does not know the secret.
     /// </exception>
     public static PeerHello Dial(
-        Stream stream, PeerHello self, byte to, ReadOnlySpan<byte> secret, ReadOnlySpan<byte> accepted = default)
+        Stream stream, PeerHello self, byte to, ReadOnlySpan<byte> secret, byte[]? accepted = null)
     {
         Span<byte> own = stackalloc byte[HelloBytes];
         Write(own, self, to);
@@ -55,7 +57,7 @@ internal static class PeerHandshake
         if (!IsProof(answer[HelloBytes..], secret, accepted, other, own))
         {
             stream.Write(new byte[ProofBytes]); // A wrong proof tells the other side the reason, and nothing else.
-            throw WrongProof(secret);
+            throw WrongProof(secret, accepted);
         }
 
         stream.Write(Prove(secret, own, other));
@@ -69,8 +71,7 @@ internal static class PeerHandshake
     /// The other side is not a replica, wants another replica, belongs to another cluster, has another tick, or does
     /// not know the secret.
     /// </exception>
-    public static PeerHello Accept(
-        Stream stream, PeerHello self, ReadOnlySpan<byte> secret, ReadOnlySpan<byte> accepted = default)
+    public static PeerHello Accept(Stream stream, PeerHello self, ReadOnlySpan<byte> secret, byte[]? accepted = null)
     {
         Span<byte> other = stackalloc byte[HelloBytes];
         stream.ReceiveAll(other);
@@ -91,7 +92,7 @@ internal static class PeerHandshake
         Span<byte> proof = stackalloc byte[ProofBytes];
         stream.ReceiveAll(proof);
         if (!IsProof(proof, secret, accepted, other, own))
-            throw WrongProof(secret);
+            throw WrongProof(secret, accepted);
         PeerHello hello = Read(other);
         RequireAlike(self, hello);
         return hello;
@@ -148,17 +149,18 @@ internal static class PeerHandshake
         }
     }
 
-    private static IOException WrongProof(ReadOnlySpan<byte> secret) => new(secret.IsEmpty
-        ? "it uses a secret, but this replica has none"
-        : "it does not know the secret of this cluster");
+    private static IOException WrongProof(ReadOnlySpan<byte> secret, byte[]? accepted) =>
+        new(secret.IsEmpty && accepted is null
+            ? "it uses a secret, but this replica has none"
+            : "it does not know the secret of this cluster");
 
     /// <summary>Computes the proof of the replica that has sent <paramref name="own"/>.</summary>
     private static byte[] Prove(ReadOnlySpan<byte> secret, ReadOnlySpan<byte> own, ReadOnlySpan<byte> other) =>
         HMACSHA256.HashData(secret, (byte[])[.. own, .. other]);
 
     private static bool IsProof(
-        ReadOnlySpan<byte> shown, ReadOnlySpan<byte> secret, ReadOnlySpan<byte> accepted, ReadOnlySpan<byte> other,
+        ReadOnlySpan<byte> shown, ReadOnlySpan<byte> secret, byte[]? accepted, ReadOnlySpan<byte> other,
         ReadOnlySpan<byte> own) =>
         CryptographicOperations.FixedTimeEquals(shown, Prove(secret, other, own))
-        || (!accepted.IsEmpty && CryptographicOperations.FixedTimeEquals(shown, Prove(accepted, other, own)));
+        || (accepted is not null && CryptographicOperations.FixedTimeEquals(shown, Prove(accepted, other, own)));
 }

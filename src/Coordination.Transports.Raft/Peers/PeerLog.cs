@@ -26,9 +26,16 @@ internal static partial class PeerLog
 
     [LoggerMessage(
         EventId = EventIds.PeersUnauthenticated,
-        Message = "Replica {Self} has neither secret nor certificate: any program that reaches {Address} can act as a "
-            + "member.")]
+        Message = "Replica {Self} requires neither secret nor certificate: any program that reaches {Address} can act "
+            + "as a member.")]
     public static partial void Unauthenticated(ILogger logger, LogLevel level, byte self, string address);
+
+    [LoggerMessage(
+        EventIds.PeerRolloutUnfinished,
+        LogLevel.Warning,
+        "Replica {Self} is in round {Round} of a rollout, so it still accepts members without that protection. Go on "
+        + "with the next round when all members are in this one.")]
+    public static partial void RollsOut(ILogger logger, byte self, PeerRollout round);
 
     [LoggerMessage(
         EventIds.CertificateExpires,

@@ -2,6 +2,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Transports.Tcp.Tls;
 
@@ -11,15 +12,31 @@ namespace Coordination.Transports.Raft.Peers;
 /// Authenticates the connections between replicas before anything else is read: first by TLS, if there are
 /// certificates, then by <see cref="PeerHandshake"/>. Its methods block, so they run on the library's own threads.
 /// </summary>
-/// <param name="secret">The shared secret; empty for none.</param>
-/// <param name="tls">The TLS options; null for no TLS.</param>
-internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
+internal sealed class PeerSecurity
 {
-    /// <summary>See <see cref="RaftReplicaOptions.AcceptedPeerSecret"/>; empty for none.</summary>
-    public byte[] Accepted { get; init; } = [];
+    private readonly byte[] _secret; // The key of the own proofs; empty for none.
+    private readonly byte[]? _accepted; // A second key of the others' proofs. If it is empty, they need no secret.
+    private readonly PeerTlsOptions? _dialling;
+    private readonly PeerTlsOptions? _listening;
+    private readonly bool _acceptsPlain;
 
-    /// <summary>Whether there is neither a secret nor TLS. Any program can then act as a replica.</summary>
-    public bool IsNone => secret.Length == 0 && tls is null;
+    public PeerSecurity(RaftReplicaOptions options)
+    {
+        byte[] secret = Encoding.UTF8.GetBytes(options.PeerSecret ?? "");
+        (_secret, _accepted) = options switch
+        {
+            { PeerRollout: PeerRollout.AcceptSecret } => ([], secret),
+            { PeerRollout: PeerRollout.UseSecret } => (secret, []),
+            { AcceptedPeerSecret: { Length: > 0 } second } => (secret, Encoding.UTF8.GetBytes(second)),
+            _ => (secret, (byte[]?)null),
+        };
+        _listening = options.PeerTls;
+        _dialling = options.PeerRollout == PeerRollout.AcceptTls ? null : options.PeerTls;
+        _acceptsPlain = options is { PeerTls: null } or { PeerRollout: PeerRollout.AcceptTls or PeerRollout.UseTls };
+    }
+
+    /// <summary>Whether neither a secret nor TLS is required. Any program can then act as a replica.</summary>
+    public bool IsNone => _acceptsPlain && (_secret is [] || _accepted is []);
 
     /// <summary>Authenticates the dialled replica, and returns the stream to it.</summary>
     /// <param name="socket">The connected socket.</param>
@@ -36,18 +53,18 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
         Func<ReplicaIdentity, bool>? isStranger = null)
     {
         Stream stream = new PeerStream(socket);
-        if (tls is not null)
+        if (_dialling is { } tls)
             stream = Secure(stream, secured => secured.AuthenticateAsClient(OptionsFor(tls, address, isKnown)));
         try
         {
-            ReplicaIdentity other = PeerHandshake.Dial(stream, self, peer, secret, Accepted).Replica;
+            ReplicaIdentity other = PeerHandshake.Dial(stream, self, peer, _secret, _accepted).Replica;
             if (isStranger?.Invoke(other) == true)
                 throw new IOException($"a new replica {peer} answers there, not the member with its directory");
             return stream;
         }
         catch (EndOfStreamException closed)
         {
-            throw Refused(closed);
+            throw Refused(closed, stream);
         }
     }
 
@@ -58,27 +75,33 @@ internal sealed class PeerSecurity(byte[] secret, PeerTlsOptions? tls)
     public Stream Accept(Socket socket, PeerHello self, out PeerHello peer)
     {
         Stream stream = new NetworkStream(socket, ownsSocket: true);
-        if (tls is not null)
+        if (_listening is { } tls && (!_acceptsPlain || BeginsWithTls(socket)))
             stream = Secure(stream, secured => secured.AuthenticateAsServer(OptionsFor(tls)));
         try
         {
-            peer = PeerHandshake.Accept(stream, self, secret, Accepted);
+            peer = PeerHandshake.Accept(stream, self, _secret, _accepted);
             return stream;
         }
-        catch (EndOfStreamException closed) when (tls is not null)
+        catch (EndOfStreamException closed) when (stream is SslStream)
         {
-            throw Refused(closed);
+            throw Refused(closed, stream);
         }
     }
 
     /// <summary>The other side's certificate on a stream from <see cref="Accept"/>; null without TLS.</summary>
     public static byte[]? CertificateOf(Stream stream) => (stream as SslStream)?.RemoteCertificate?.GetRawCertData();
 
+    private static bool BeginsWithTls(Socket socket)
+    {
+        Span<byte> first = stackalloc byte[1];
+        return socket.Receive(first, SocketFlags.Peek) > 0 && first[0] == PeerHandshake.TlsHandshakeRecord;
+    }
+
     // The TLS handshake may succeed on this side before the other side has checked the certificate. If the other side
     // rejects it, it only closes the connection.
-    private IOException Refused(EndOfStreamException closed)
+    private static IOException Refused(EndOfStreamException closed, Stream stream)
     {
-        string doubt = tls is null ? "it uses TLS" : "it refuses the certificate or the secret";
+        string doubt = stream is SslStream ? "it refuses the certificate or the secret" : "it uses TLS";
         return new IOException(
             $"the other side closed the connection; perhaps it is a proxy or another replica, or {doubt}", closed);
     }

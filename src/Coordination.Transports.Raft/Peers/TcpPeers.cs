@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
 using Coordination.Raft.Members;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
@@ -52,10 +51,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
 
     private void AtOwnAddress(Action<PeerSecurity, string> bind)
     {
-        var security = new PeerSecurity(Encoding.UTF8.GetBytes(options.PeerSecret ?? ""), options.PeerTls)
-        {
-            Accepted = Encoding.UTF8.GetBytes(options.AcceptedPeerSecret ?? ""),
-        };
+        var security = new PeerSecurity(options);
         string address = options.Peers.First(peer => peer.Id == _self).Address;
         try
         {
@@ -323,10 +319,11 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         IPEndPoint address = PeerAddress.Resolve(own, find: FindOwnHost);
         if (!IPAddress.IsLoopback(address.Address))
         {
+            string lack = options.PeerRollout == PeerRollout.None ? "set" : "required during PeerRollout";
             throw new OptionsValidationException(nameof(RaftReplicaOptions), typeof(RaftReplicaOptions),
             [
                 $"Peers has {_self}={own}, which is reachable over the network, and neither PeerSecret nor PeerTls is "
-                + "set. Any program that reaches it could read and change everything.",
+                + $"{lack}. Any program that reaches it could read and change everything.",
             ]);
         }
 
@@ -349,6 +346,8 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         // Only programs of this machine reach a loopback address, and most clusters begin there.
         if (links.Security.IsNone)
             PeerLog.Unauthenticated(logger, isLocal ? LogLevel.Information : LogLevel.Warning, _self, own);
+        if (options.PeerRollout != PeerRollout.None)
+            PeerLog.RollsOut(logger, _self, options.PeerRollout);
         return listener;
     }
 

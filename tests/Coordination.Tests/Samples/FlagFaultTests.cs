@@ -61,6 +61,22 @@ public sealed class FlagFaultTests
         Assert.StartsWith(expected, fault, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("accept-secret", PeerRollout.AcceptSecret, "of the secret, which needs --peer-secret-file.")]
+    [InlineData("use-secret", PeerRollout.UseSecret, "of the secret, which needs --peer-secret-file.")]
+    [InlineData("accept-tls", PeerRollout.AcceptTls, "of TLS, which needs --peer-tls-cert.")]
+    [InlineData("use-tls", PeerRollout.UseTls, "of TLS, which needs --peer-tls-cert.")]
+    public void A_round_of_a_rollout_names_the_flag_that_it_needs(string value, PeerRollout round, string need)
+    {
+        ServerFlags flags = ServerFlags.Parse(["--data", "d", "--peers", "1=a:1", "--peer-rollout", value], out _);
+        var options = Assert.IsType<RaftReplicaOptions>(flags.Ensemble);
+
+        var refused = Assert.Throws<OptionsValidationException>(options.Validate);
+
+        Assert.Equal(round, options.PeerRollout);
+        Assert.Equal($"--peer-rollout names a round {need}", FlagFault.OfOptions(refused.Message));
+    }
+
     [Theory, InlineData("need", 1), InlineData("none", 0)]
     public void A_demand_for_certificates_without_a_port_for_them_is_warned_of(string demand, int warnings)
     {

@@ -270,6 +270,7 @@ public sealed class ServerFlagsTests
     [InlineData("--id", "1")]
     [InlineData("--peers", "1=127.0.0.1:1")]
     [InlineData("--peer-secret-file", "x")]
+    [InlineData("--peer-rollout", "use-tls")]
     [InlineData("--backup", "x")]
     [InlineData("--restore", "x")]
     [InlineData("--import", "x")]

@@ -40,6 +40,18 @@ public sealed class BoundOptionsTests
             () => configuration.Bind(new RaftReplicaOptions(), binder => binder.ErrorOnUnknownConfiguration = true));
     }
 
+    [Theory]
+    [InlineData("is 9, which names no round.", "PeerRollout=9")]
+    [InlineData("excludes AcceptedPeerSecret.", "PeerRollout=UseSecret", "AcceptedPeerSecret=old")]
+    public void A_rollout_that_cannot_work_is_refused(string fault, params string[] settings)
+    {
+        RaftReplicaOptions options = Bind(["Peers:0:Id=1", "Peers:0:Address=a:7101", .. settings]);
+
+        var refused = Assert.Throws<OptionsValidationException>(options.Validate);
+
+        Assert.EndsWith(fault, refused.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void TLS_without_its_functions_is_refused()
     {

@@ -17,7 +17,8 @@ public sealed class RaftClusterTests : IDisposable
     private readonly string _directory = Directory.CreateTempSubdirectory("coordination-cluster-").FullName;
     private readonly RaftPeer[] _members = LoopbackMembers.Make(3);
     private PeerTlsOptions? _tls;
-    private (string Own, string? Accepted) _secrets = ("secret", null);
+    private (string? Own, string? Accepted) _secrets = ("secret", null);
+    private PeerRollout _rollout;
     private ILoggerFactory _log = NullLoggerFactory.Instance;
 
     private delegate Task<IReadOnlyList<RaftPeer>> Registry(CancellationToken cancellationToken);
@@ -31,8 +32,9 @@ public sealed class RaftClusterTests : IDisposable
     {
         using var authority = new TestAuthority();
         using X509Certificate2 certificate = authority.Issue("CN=Member", IPAddress.Loopback);
+        var tls = new PeerTlsOptions { Certificate = () => certificate, Authorities = () => authority.Authorities };
         if (isEncrypted)
-            _tls = new PeerTlsOptions { Certificate = () => certificate, Authorities = () => authority.Authorities };
+            (_tls, _secrets) = (tls, default);
         RaftReplica[] replicas = [.. _members.Select(Start)];
         ITransport[] transports = [.. replicas.Select(replica => replica.Transport)];
         await using (CoordinationClient client = await CoordinationClient.ConnectOverAnyAsync(transports))
@@ -61,16 +63,37 @@ public sealed class RaftClusterTests : IDisposable
         foreach ((string, string?) secrets in new[] { ("secret", "new"), ("new", "secret"), ("new", (string?)null) })
         {
             _secrets = secrets;
-            for (int i = 0; i < replicas.Length; i++)
-            {
-                await replicas[i].DisposeAsync();
-                replicas[i] = Start(_members[i]);
-                await using CoordinationClient client = await CoordinationClient.ConnectAsync(replicas[i].Transport);
-                await client.CreateAsync("/a-", mode: CreateMode.PersistentSequential);
-            }
+            await RestartAndWriteAsync(replicas);
         }
 
         Assert.Equal(4 + 9, replicas[^1].Ensemble.ZnodeCount);
+        foreach (RaftReplica replica in replicas)
+            await replica.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task The_secret_is_replaced_by_TLS_while_the_cluster_runs()
+    {
+        using var authority = new TestAuthority();
+        using X509Certificate2 certificate = authority.Issue("CN=Member", IPAddress.Loopback);
+        RaftReplica[] replicas = [.. _members.Select(Start)];
+        _tls = new PeerTlsOptions { Certificate = () => certificate, Authorities = () => authority.Authorities };
+        PeerRollout[] rounds =
+        [
+            PeerRollout.AcceptTls, PeerRollout.UseTls, PeerRollout.None,
+            PeerRollout.UseSecret, PeerRollout.AcceptSecret,
+        ];
+
+        foreach (PeerRollout round in rounds)
+        {
+            _rollout = round;
+            await RestartAndWriteAsync(replicas);
+        }
+
+        (_rollout, _secrets) = (PeerRollout.None, default);
+        await RestartAndWriteAsync(replicas);
+
+        Assert.Equal(4 + 18, replicas[^1].Ensemble.ZnodeCount);
         foreach (RaftReplica replica in replicas)
             await replica.DisposeAsync();
     }
@@ -151,6 +174,17 @@ public sealed class RaftClusterTests : IDisposable
         Assert.Equal("Peers may name 64 members, with numbers up to 254.", refused.Message);
     }
 
+    private async Task RestartAndWriteAsync(RaftReplica[] replicas)
+    {
+        for (int i = 0; i < replicas.Length; i++)
+        {
+            await replicas[i].DisposeAsync();
+            replicas[i] = Start(_members[i]);
+            await using CoordinationClient client = await CoordinationClient.ConnectAsync(replicas[i].Transport);
+            await client.CreateAsync("/a-", mode: CreateMode.PersistentSequential);
+        }
+    }
+
     private RaftReplica Start(RaftPeer member) => Start(member, _members, find: null);
 
     private RaftReplica Start(RaftPeer member, RaftPeer[] peers, Registry? find) => RaftReplica.Start(new()
@@ -159,9 +193,10 @@ public sealed class RaftClusterTests : IDisposable
         Replica = member.Id,
         Peers = peers,
         FindPeers = find is null ? null : find.Invoke,
-        PeerSecret = _tls is null ? _secrets.Own : null,
+        PeerSecret = _secrets.Own,
         AcceptedPeerSecret = _secrets.Accepted,
         PeerTls = _tls,
+        PeerRollout = _rollout,
         LoggerFactory = _log,
     });
 }

@@ -39,10 +39,12 @@ public sealed class PeerHandshakeTests
     public async Task While_the_secret_changes_each_must_accept_that_of_the_other(
         string first, string firstAccepts, string second, string secondAccepts, bool isAccepted)
     {
-        byte[][] all = [.. new[] { first, firstAccepts, second, secondAccepts }.Select(Encoding.UTF8.GetBytes)];
+        (byte[] one, byte[] other) = (Encoding.UTF8.GetBytes(first), Encoding.UTF8.GetBytes(second));
+        byte[]?[] also = [.. new[] { firstAccepts, secondAccepts }
+            .Select(secret => secret.Length == 0 ? null : Encoding.UTF8.GetBytes(secret))];
 
-        Assert.Equal(isAccepted, await ShakeAsync(2, all[0], all[2], accepted: (all[1], all[3])) == (null, null));
-        Assert.Equal(isAccepted, await ShakeAsync(2, all[2], all[0], accepted: (all[3], all[1])) == (null, null));
+        Assert.Equal(isAccepted, await ShakeAsync(2, one, other, accepted: (also[0], also[1])) == (null, null));
+        Assert.Equal(isAccepted, await ShakeAsync(2, other, one, accepted: (also[1], also[0])) == (null, null));
     }
 
     [Fact]

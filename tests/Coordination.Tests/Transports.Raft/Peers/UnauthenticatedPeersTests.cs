@@ -1,6 +1,7 @@
 using System.Net;
 using Coordination.Tests.Ensemble;
 using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Peers;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -55,6 +56,32 @@ public sealed class UnauthenticatedPeersTests : IDisposable
         await RaftReplica.Start(At(IPAddress.Loopback)).DisposeAsync();
 
         Assert.Equal([LogLevel.Information], Levels);
+    }
+
+    [Theory, InlineData(PeerRollout.AcceptSecret), InlineData(PeerRollout.UseSecret)]
+    public async Task A_secret_does_not_count_during_its_rollout(PeerRollout round)
+    {
+        RaftReplicaOptions options = At(IPAddress.Any);
+        (options.PeerSecret, options.PeerRollout) = ("secret", round);
+
+        var refused = Assert.Throws<OptionsValidationException>(() => RaftReplica.Start(options));
+        options.AllowUnauthenticatedPeers = true;
+        await RaftReplica.Start(options).DisposeAsync();
+
+        Assert.Contains("required during PeerRollout", refused.Message, StringComparison.Ordinal);
+        Assert.Equal([LogLevel.Warning], Levels);
+        Assert.Single(_log.Lines, static line => line.Id == EventIds.PeerRolloutUnfinished);
+    }
+
+    [Theory]
+    [InlineData(PeerRollout.AcceptTls, "secret", false), InlineData(PeerRollout.UseTls, "secret", false)]
+    [InlineData(PeerRollout.AcceptTls, null, true), InlineData(PeerRollout.UseTls, null, true)]
+    [InlineData(PeerRollout.AcceptSecret, "secret", false), InlineData(PeerRollout.UseSecret, "secret", false)]
+    public void With_TLS_only_its_own_rollout_without_a_secret_is_open(PeerRollout round, string? secret, bool isOpen)
+    {
+        var options = new RaftReplicaOptions { PeerTls = new(), PeerSecret = secret, PeerRollout = round };
+
+        Assert.Equal(isOpen, new PeerSecurity(options).IsNone);
     }
 
     private RaftReplicaOptions At(IPAddress address) => new()

@@ -47,8 +47,8 @@ internal sealed partial class RunningReplica
         [LoggerMessage(
             EventIds.StoppedLate,
             LogLevel.Warning,
-            "The replica in {Directory} has not stopped within {Seconds} s, most likely because its disk or a "
-            + "function of PeerTls hangs. All answered writes are on the disk. With a hanging disk, the directory "
+            "The replica in {Directory} has not stopped within {Seconds} s, most likely because its disk, the logger "
+            + "or a function of PeerTls hangs. All answered writes are on the disk. With a hanging disk, the directory "
             + "stays locked until the replica has stopped, or the process ends.")]
         public static partial void StoppedLate(ILogger logger, string directory, double seconds);
     }

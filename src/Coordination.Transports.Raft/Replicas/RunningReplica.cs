@@ -159,8 +159,10 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             return;
         TimeSpan afterClients = _options.ShutdownTimeout + TimeSpan.FromSeconds(1);
         TimeSpan limit = afterClients > LongestStop ? afterClients : LongestStop;
-        if (!await TimeLimit.TryRunAsync(_options.TimeProvider, limit, StopAsync).ConfigureAwait(false))
-            Log.StoppedLate(_logger, _directory.Storage.Locate(""), limit.TotalSeconds);
+        if (await TimeLimit.TryRunAsync(_options.TimeProvider, limit, StopAsync).ConfigureAwait(false))
+            return;
+        await TimeLimit.LogAsync(_options.TimeProvider, () =>
+            Log.StoppedLate(_logger, _directory.Storage.Locate(""), limit.TotalSeconds)).ConfigureAwait(false);
     }
 
     private async ValueTask StopAsync()

@@ -5,6 +5,8 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <summary>Waits for work that may never end, because it needs other replicas or the disk.</summary>
 internal static class TimeLimit
 {
+    private static readonly TimeSpan LongestLine = TimeSpan.FromMilliseconds(500);
+
     /// <summary>Begins the work, and waits for its result. Returns false if the time passes first.</summary>
     public static async ValueTask<bool> TryWaitAsync(TimeProvider time, TimeSpan limit, Action<Completion<bool>> begin)
     {
@@ -35,6 +37,14 @@ internal static class TimeLimit
             else
                 _ = RunAsync(work, ended).AsTask(); // Nothing blocks in a simulation.
         });
+
+    /// <summary>Waits until a line is logged, as the process may end next. Gives up if the logger blocks.</summary>
+    public static async ValueTask LogAsync(TimeProvider time, Action write) =>
+        await TryRunAsync(time, LongestLine, () =>
+        {
+            write();
+            return ValueTask.CompletedTask;
+        }).ConfigureAwait(false);
 
     private static async ValueTask RunAsync(Func<ValueTask> work, Completion<bool> ended)
     {

@@ -1,8 +1,11 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Coordination.Tests.Transports.Tcp.Server;
 using Coordination.Tests.Transports.Tcp.Tls;
 using Coordination.Transports.Raft;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Coordination.Tests.Transports.Raft;
 
@@ -34,8 +37,9 @@ public sealed class ReplicaDisposalTests : IDisposable
     }
 
     [Fact]
-    public async Task A_certificate_that_never_comes_does_not_keep_the_directory()
+    public async Task A_certificate_that_never_comes_and_a_logger_that_blocks_do_not_keep_the_directory()
     {
+        using var log = new HeldLogger(EventIds.StoppedLate);
         using var authority = new TestAuthority();
         using X509Certificate2 certificate = authority.Issue("CN=Member", IPAddress.Loopback);
         using var other = new TcpListener(IPEndPoint.Parse(_members[1].Address));
@@ -43,13 +47,14 @@ public sealed class ReplicaDisposalTests : IDisposable
         bool hasStarted = false;
         var asked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         RaftReplica replica =
-            Start(1, new PeerTlsOptions { Certificate = Fetch, Authorities = () => authority.Authorities });
+            Start(1, new PeerTlsOptions { Certificate = Fetch, Authorities = () => authority.Authorities }, log);
         (await other.AcceptSocketAsync(TestContext.Current.CancellationToken)).Dispose();
         Volatile.Write(ref hasStarted, true);
         await asked.Task.WaitAsync(TestContext.Current.CancellationToken);
 
         await replica.DisposeAsync();
 
+        await log.IsHeld.WaitAsync(TestContext.Current.CancellationToken);
         await using RaftReplica again = Start(1);
         Assert.Null(again.Ensemble.Failure);
 
@@ -61,11 +66,12 @@ public sealed class ReplicaDisposalTests : IDisposable
         }
     }
 
-    private RaftReplica Start(byte id, PeerTlsOptions? tls = null) => RaftReplica.Start(new RaftReplicaOptions
+    private RaftReplica Start(byte id, PeerTlsOptions? tls = null, HeldLogger? log = null) => RaftReplica.Start(new()
     {
         Directory = Path.Combine(_directory, $"{id}"),
         Replica = id,
         Peers = _members,
         PeerTls = tls,
+        LoggerFactory = (ILoggerFactory?)log ?? NullLoggerFactory.Instance,
     });
 }

@@ -18,7 +18,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     // may itself have been confirmed one patience before. The rest is a margin.
     public const int TicksOfSilence = 2 * Standing.PatienceTicks + Standing.PatienceTicks / 2;
 
-    // Together they are the 10 s within which a replica ends.
+    // Together they are the 10 s for which the end of a replica is awaited.
     private static readonly TimeSpan LongestHandOver = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan LongestStop = TimeSpan.FromSeconds(6);
 

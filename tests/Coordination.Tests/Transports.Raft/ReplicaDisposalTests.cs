@@ -37,7 +37,7 @@ public sealed class ReplicaDisposalTests : IDisposable
     }
 
     [Fact]
-    public async Task A_certificate_that_never_comes_and_a_logger_that_blocks_do_not_keep_the_directory()
+    public async Task A_certificate_that_never_comes_does_not_keep_the_directory_even_if_the_warning_blocks()
     {
         using var log = new HeldLogger(EventIds.StoppedLate);
         using var authority = new TestAuthority();

@@ -96,7 +96,6 @@ internal static class FlagFault
                 "--accepted-peer-secret-file needs --peer-secret-file",
                 StringComparison.Ordinal)
             .Replace("PeerSecret nor PeerTls", "--peer-secret-file nor --peer-tls-cert", StringComparison.Ordinal)
-            .Replace("during PeerRollout", "during --peer-rollout", StringComparison.Ordinal)
             .Replace("needs PeerSecret", "needs --peer-secret-file", StringComparison.Ordinal)
             .Replace("needs PeerTls", "needs --peer-tls-cert", StringComparison.Ordinal)
             .Replace("excludes AcceptedPeerSecret", "excludes --accepted-peer-secret-file", StringComparison.Ordinal)

@@ -45,12 +45,20 @@ internal sealed class PeerProtection(ILogger logger)
         if (HasTls && !TrySecure(replica))
             return $"{TlsFlags} are of use only together.";
 
-        // The replica refuses this too, but only after the filling, which may take minutes.
-        return isFilled && replica is { PeerSecret: null, PeerTls: null }
-            && replica.Peers.Any(peer => peer.Id == replica.Replica && IsBeyondLoopback(peer.Address))
-            ? "--peers puts this replica on a network, which needs --peer-secret-file or --peer-tls-cert."
-            : null;
+        // The replica refuses this too, but only after the filling, which may take minutes. In a rollout it would
+        // advise an option for which there is no flag.
+        bool isRollout = replica.PeerRollout != PeerRollout.None;
+        if (!(isFilled || isRollout) || !IsOpen(replica)
+            || !replica.Peers.Any(peer => peer.Id == replica.Replica && IsBeyondLoopback(peer.Address)))
+            return null;
+        return "--peers puts this replica on a network, which needs --peer-secret-file or --peer-tls-cert."
+            + (isRollout ? " The one that --peer-rollout names does not count." : "");
     }
+
+    /// <summary>Whether neither a secret nor TLS is required. What is being rolled out does not count.</summary>
+    private static bool IsOpen(RaftReplicaOptions replica) =>
+        replica is { PeerSecret: null } or { PeerRollout: PeerRollout.AcceptSecret or PeerRollout.UseSecret }
+        && replica is { PeerTls: null } or { PeerRollout: PeerRollout.AcceptTls or PeerRollout.UseTls };
 
     private static bool IsBeyondLoopback(string address)
     {

@@ -108,7 +108,7 @@ internal sealed class ServerFlags
     public void WarnOfUnauthenticatedPeers(ILogger logger)
     {
         if (Durable is not { Peers.Count: > 0, PeerSecret: null or "", PeerTls: null })
-            return;
+            return; // The library warns of a rollout.
         logger.LogWarning(
             "Neither --peer-secret-file nor --peer-tls-cert is set. Any program of this machine can act as a replica.");
     }

@@ -4,7 +4,7 @@ namespace Coordination.Transports.Raft;
 /// A round of switching the secret or TLS between members on while the cluster runs. Set
 /// <see cref="RaftReplicaOptions.PeerSecret"/> or <see cref="RaftReplicaOptions.PeerTls"/>, and restart the members one
 /// by one in three rounds: to accept it, to use it, and with <see cref="None"/>. It protects nothing before the last
-/// round. To switch it off, use it, accept it, and then remove it.
+/// round. To switch it off, run the first two rounds in reverse. Then remove the protection and this option.
 /// </summary>
 public enum PeerRollout
 {

@@ -319,11 +319,14 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         IPEndPoint address = PeerAddress.Resolve(own, find: FindOwnHost);
         if (!IPAddress.IsLoopback(address.Address))
         {
-            string lack = options.PeerRollout == PeerRollout.None ? "set" : "required during PeerRollout";
+            string lack = options.PeerRollout == PeerRollout.None
+                ? "neither PeerSecret nor PeerTls is set"
+                : "PeerRollout lets members in without its only protection. Keep the other protection on meanwhile, "
+                    + "or set AllowUnauthenticatedPeers";
             throw new OptionsValidationException(nameof(RaftReplicaOptions), typeof(RaftReplicaOptions),
             [
-                $"Peers has {_self}={own}, which is reachable over the network, and neither PeerSecret nor PeerTls is "
-                + $"{lack}. Any program that reaches it could read and change everything.",
+                $"Peers has {_self}={own}, which is reachable over the network, and {lack}. "
+                + "Any program that reaches it could read and change everything.",
             ]);
         }
 

@@ -68,13 +68,28 @@ public sealed class FlagFaultTests
     [InlineData("use-tls", PeerRollout.UseTls, "of TLS, which needs --peer-tls-cert.")]
     public void A_round_of_a_rollout_names_the_flag_that_it_needs(string value, PeerRollout round, string need)
     {
-        ServerFlags flags = ServerFlags.Parse(["--data", "d", "--peers", "1=a:1", "--peer-rollout", value], out _);
+        ServerFlags flags =
+            ServerFlags.Parse(["--data", "d", "--peers", "1=127.0.0.1:1", "--peer-rollout", value], out _);
         var options = Assert.IsType<RaftReplicaOptions>(flags.Ensemble);
 
         var refused = Assert.Throws<OptionsValidationException>(options.Validate);
 
         Assert.Equal(round, options.PeerRollout);
         Assert.Equal($"--peer-rollout names a round {need}", FlagFault.OfOptions(refused.Message));
+    }
+
+    [Fact]
+    public void The_rollout_of_the_only_protection_is_refused_on_a_network()
+    {
+        string secret = Path.GetTempFileName();
+        File.WriteAllText(secret, "secret");
+
+        ServerFlags.Parse(
+            ["--data", "d", "--peers", "1=0.0.0.0:1", "--peer-secret-file", secret, "--peer-rollout", "use-secret"],
+            out string? fault);
+
+        File.Delete(secret);
+        Assert.EndsWith("The one that --peer-rollout names does not count.", fault, StringComparison.Ordinal);
     }
 
     [Theory, InlineData("need", 1), InlineData("none", 0)]

@@ -68,7 +68,7 @@ public sealed class UnauthenticatedPeersTests : IDisposable
         options.AllowUnauthenticatedPeers = true;
         await RaftReplica.Start(options).DisposeAsync();
 
-        Assert.Contains("required during PeerRollout", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("PeerRollout lets members in", refused.Message, StringComparison.Ordinal);
         Assert.Equal([LogLevel.Warning], Levels);
         Assert.Single(_log.Lines, static line => line.Id == EventIds.PeerRolloutUnfinished);
     }

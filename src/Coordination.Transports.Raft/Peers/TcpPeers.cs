@@ -319,14 +319,14 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         IPEndPoint address = PeerAddress.Resolve(own, find: FindOwnHost);
         if (!IPAddress.IsLoopback(address.Address))
         {
-            string lack = options.PeerRollout == PeerRollout.None
-                ? "neither PeerSecret nor PeerTls is set"
-                : "PeerRollout lets members in without its only protection. Keep the other protection on meanwhile, "
-                    + "or set AllowUnauthenticatedPeers";
+            (string lack, string remedy) = options.PeerRollout == PeerRollout.None
+                ? ("neither PeerSecret nor PeerTls is set", "")
+                : ("PeerRollout lets members in without the protection that it names",
+                    " Keep a second protection on during the rollout, or set AllowUnauthenticatedPeers.");
             throw new OptionsValidationException(nameof(RaftReplicaOptions), typeof(RaftReplicaOptions),
             [
                 $"Peers has {_self}={own}, which is reachable over the network, and {lack}. "
-                + "Any program that reaches it could read and change everything.",
+                + $"Any program that reaches it could read and change everything.{remedy}",
             ]);
         }
 

@@ -265,6 +265,23 @@ public sealed class ServerFlagsTests
     }
 
     [Theory]
+    [InlineData("accept-secret"), InlineData("use-secret"), InlineData("accept-tls"), InlineData("use-tls")]
+    public void A_rollout_is_allowed_on_a_network_while_the_other_protection_is_on(string round)
+    {
+        DirectoryInfo folder = WriteCertificate(out string certificate, out string key);
+        string secret = Path.Combine(folder.FullName, "secret");
+        File.WriteAllText(secret, "secret");
+        string[] tls = ["--peer-tls-cert", certificate, "--peer-tls-key", key, "--peer-tls-ca", certificate];
+
+        ServerFlags.Parse(
+            ["--data", "d", "--peers", "1=0.0.0.0:1", "--peer-secret-file", secret, "--peer-rollout", round, .. tls],
+            out string? fault);
+        folder.Delete(recursive: true);
+
+        Assert.Null(fault);
+    }
+
+    [Theory]
     [InlineData("--data", "")]
     [InlineData("--data", " ")]
     [InlineData("--id", "1")]

@@ -69,6 +69,7 @@ public sealed class UnauthenticatedPeersTests : IDisposable
         await RaftReplica.Start(options).DisposeAsync();
 
         Assert.Contains("PeerRollout lets members in", refused.Message, StringComparison.Ordinal);
+        Assert.EndsWith("or set AllowUnauthenticatedPeers.", refused.Message, StringComparison.Ordinal);
         Assert.Equal([LogLevel.Warning], Levels);
         Assert.Single(_log.Lines, static line => line.Id == EventIds.PeerRolloutUnfinished);
     }

@@ -283,8 +283,9 @@ public sealed class RaftReplica : IAsyncDisposable
     /// <summary>
     /// Stops the replica. A leader first hands leadership over to another member. Then all connections are closed,
     /// and the directory is released. A write without an answer may or may not be done. With the default
-    /// <see cref="EnsembleOptions.ShutdownTimeout"/>, it returns within 11 s. If the disk or the logger hangs, it logs
-    /// a warning, and the directory stays locked until that is over. A second call does not wait for the first.
+    /// <see cref="EnsembleOptions.ShutdownTimeout"/>, it returns within 11 s. If the disk or the logger hangs, it tries
+    /// to log a warning, and the directory may stay locked until that is over. A second call does not wait for the
+    /// first.
     /// </summary>
     public async ValueTask DisposeAsync()
     {

@@ -152,7 +152,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             ended => parts.Core.Post(new CoreMessage(null, HandedOver: ended))).ConfigureAwait(false);
     }
 
-    /// <summary>Ends the replica. If the disk hangs, it returns before the directory is released.</summary>
+    /// <summary>Ends the replica. If the disk or the logger hangs, it may return with the directory locked.</summary>
     public async ValueTask DisposeAsync()
     {
         if (Interlocked.Exchange(ref _isDisposed, 1) != 0)

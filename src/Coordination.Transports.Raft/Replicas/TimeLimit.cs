@@ -2,10 +2,10 @@ using Coordination.Work;
 
 namespace Coordination.Transports.Raft.Replicas;
 
-/// <summary>Waits for work that may never end, because it needs other replicas or the disk.</summary>
+/// <summary>Waits for work that may never end, because it needs other replicas, the disk or the logger.</summary>
 internal static class TimeLimit
 {
-    private static readonly TimeSpan LongestLine = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan LongestLastLogging = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Begins the work, and waits for its result. Returns false if the time passes first.</summary>
     public static async ValueTask<bool> TryWaitAsync(TimeProvider time, TimeSpan limit, Action<Completion<bool>> begin)
@@ -40,7 +40,7 @@ internal static class TimeLimit
 
     /// <summary>Waits until a line is logged, as the process may end next. Gives up if the logger blocks.</summary>
     public static async ValueTask LogAsync(TimeProvider time, Action write) =>
-        await TryRunAsync(time, LongestLine, () =>
+        await TryRunAsync(time, LongestLastLogging, () =>
         {
             write();
             return ValueTask.CompletedTask;

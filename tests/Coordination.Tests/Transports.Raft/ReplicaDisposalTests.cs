@@ -4,6 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using Coordination.Tests.Transports.Tcp.Server;
 using Coordination.Tests.Transports.Tcp.Tls;
 using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Storage;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -63,6 +64,36 @@ public sealed class ReplicaDisposalTests : IDisposable
             if (Volatile.Read(ref hasStarted) && asked.TrySetResult())
                 _over.Task.Wait(CancellationToken.None);
             return certificate;
+        }
+    }
+
+    [Fact]
+    public async Task A_logger_that_blocks_the_stop_lets_it_return_and_keeps_the_directory_meanwhile()
+    {
+        using var log = new HeldLogger(Coordination.Ensemble.EventIds.EnsembleStopped);
+
+        await Start(1, log: log).DisposeAsync();
+
+        await log.IsHeld.WaitAsync(TestContext.Current.CancellationToken);
+        Assert.Equal(StorageFault.InUse, Assert.Throws<StorageException>(() => Start(1)).Fault);
+        log.Release();
+        await using RaftReplica again = await StartOnceReleasedAsync(1);
+        Assert.Null(again.Ensemble.Failure);
+    }
+
+    private async Task<RaftReplica> StartOnceReleasedAsync(byte id)
+    {
+        while (true)
+        {
+            try
+            {
+                return Start(id);
+            }
+            catch (StorageException error) when (error.Fault == StorageFault.InUse)
+            {
+                TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
+                await Task.Yield();
+            }
         }
     }
 

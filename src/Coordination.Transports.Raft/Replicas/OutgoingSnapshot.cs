@@ -49,6 +49,9 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
     /// <summary>When the receiver has last asked, as a timestamp.</summary>
     public long Asked { get; set; }
 
+    /// <summary>When the receiver has last asked, or said that the transfer goes on, as a timestamp.</summary>
+    public long Noticed { get; set; }
+
     /// <summary>The length of the file; 0 until it is known.</summary>
     public long Bytes { get; set; }
 
@@ -86,6 +89,12 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
         FirstOffset = Math.Clamp(Bytes - PartBytes - 1, 0, ConfirmedBytes),
         VainAttempts = VainAttempts + 1,
     };
+
+    /// <summary>
+    /// Whether an offset confirms a further part. The first confirmation does not count: it may be the late answer to
+    /// the interrupted transfer.
+    /// </summary>
+    public bool Advances(long offset) => ConfirmedBytes > FirstOffset && offset > ConfirmedBytes;
 
     /// <summary>Notes that the receiver has all bytes before an offset.</summary>
     public void Confirm(long offset)

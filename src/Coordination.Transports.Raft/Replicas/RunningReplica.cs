@@ -267,7 +267,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         {
             LastZxid = restored.Stored.Zxid,
         };
-        parts.Sender = new SnapshotSender(files, parts, time, _logger, disk, Fail);
+        parts.Sender = new SnapshotSender(files, parts, time, _logger, disk, Fail) { Tick = _options.Tick };
         parts.Receiver = new SnapshotReceiver(files, parts, time, _logger, disk, Fail);
         Action<StorageException> warn = shortage => Log.Short(_logger, shortage.Message);
         parts.Writer = new WriterActor(_log!, parts, warn, time, disk, Fail); // Not null: it was opened before.

@@ -74,7 +74,10 @@ internal sealed class SnapshotNotices(
     public void OnNotice(byte peer, PeerMessage.SnapshotNotice notice)
     {
         _heard[peer] = (notice, _ticks);
-        if (notice.Sender != self || core.Leader == self || core.Leader == 0 || !parts.Sender.IsSending)
+        if (notice.Sender != self || !parts.Sender.IsSending)
+            return;
+        parts.Sender.Offer(new SnapshotSenderMessage.Awaited(peer, notice.Index), SnapshotSender.MostWaitingLosses);
+        if (core.Leader == self || core.Leader == 0)
             return;
 
         // Only the core of a leader asks for an interrupted transfer again. And followers seldom ping each other, so

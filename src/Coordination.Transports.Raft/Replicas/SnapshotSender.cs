@@ -53,6 +53,9 @@ internal sealed partial class SnapshotSender(
     private LogPosition _loaded; // The last snapshot that was loaded to check it, and found whole.
     private volatile bool _isSending;
 
+    /// <summary>The time of a tick. A replica gives notice of its transfer every few ticks.</summary>
+    public TimeSpan Tick { get; init; }
+
     /// <summary>Whether a transfer is running, or may be continued. Any thread may ask.</summary>
     public bool IsSending => _isSending;
 
@@ -93,6 +96,10 @@ internal sealed partial class SnapshotSender(
             case SnapshotSenderMessage.Resume resume:
                 ResumeAsFormerLeader(resume.Peer, resume.Index);
                 break;
+            case SnapshotSenderMessage.Awaited awaited
+                when _sendings.GetValueOrDefault(awaited.Peer) is { } known && known.Position.Index == awaited.Index:
+                known.Noticed = time.GetTimestamp();
+                break;
             case SnapshotSenderMessage.Lost lost when _sendings.TryGetValue(lost.Peer, out OutgoingSnapshot? sending):
                 GiveUp(lost.Peer, sending, "the connection broke", mayResume: true); // A part may be lost.
                 break;
@@ -110,13 +117,16 @@ internal sealed partial class SnapshotSender(
     private void GiveUpIfOverdue(byte peer, OutgoingSnapshot sending)
     {
         int late = _late.GetValueOrDefault(peer);
-        TimeSpan patience =
-            (sending.AwaitsCheck ? PatienceAtEnd * (1 + (sending.Bytes >> 30)) : Patience) * (1 << late);
+        TimeSpan patience = (IsChecked(sending) ? PatienceAtEnd * (1 + (sending.Bytes >> 30)) : Patience) * (1 << late);
         if (time.GetElapsedTime(sending.Asked) <= patience)
             return;
         _late[peer] = Math.Min(late + 1, MostDoublings);
         GiveUp(peer, sending, $"the replica has not answered for {(long)patience.TotalSeconds} s", mayResume: true);
     }
+
+    // The notices of the replica go on during its check. If they end, the last part or its answer was lost.
+    private bool IsChecked(OutgoingSnapshot sending) =>
+        sending.AwaitsCheck && time.GetElapsedTime(sending.Noticed) <= Patience + (Tick * Standing.PatienceTicks);
 
     private void Begin(byte peer, long term, long logStart, long commit)
     {
@@ -195,6 +205,8 @@ internal sealed partial class SnapshotSender(
         if (!_sendings.TryGetValue(peer, out OutgoingSnapshot? sending) || sending.Position != wanted.Position)
             return;
         sending.IsDropped = wanted.Offset == 0;
+        if (sending.Advances(wanted.Offset) && time.GetElapsedTime(sending.Asked) < Patience / 2)
+            _late.Remove(peer); // The link and the disk are fast, so the earlier delays were losses.
         if (wanted.Offset > 0)
             Continue(peer, sending, wanted.Offset);
         else if (sending.FirstOffset > 0)
@@ -203,7 +215,7 @@ internal sealed partial class SnapshotSender(
 
     private void Continue(byte peer, OutgoingSnapshot sending, long offset)
     {
-        sending.Asked = time.GetTimestamp();
+        sending.Noticed = sending.Asked = time.GetTimestamp();
         try
         {
             sending.Bytes = sending.File.Length;

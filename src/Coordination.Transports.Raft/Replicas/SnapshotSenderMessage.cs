@@ -22,6 +22,9 @@ internal abstract record SnapshotSenderMessage
     /// <summary>A replica asks for the next part.</summary>
     public sealed record Continue(byte Peer, PeerMessage.SnapshotWanted Wanted) : SnapshotSenderMessage;
 
+    /// <summary>A replica says that its transfer goes on: it gets parts, or checks the whole snapshot.</summary>
+    public sealed record Awaited(byte Peer, long Index) : SnapshotSenderMessage;
+
     /// <summary>A replica still waits for the snapshot that this one began to send as a leader.</summary>
     public sealed record Resume(byte Peer, long Index) : SnapshotSenderMessage;
 

@@ -197,14 +197,17 @@ public sealed class SnapshotTransferTests
         return (world, away);
     }
 
-    private static async Task<(MemberWorld World, byte Away)> FillAsync(Simulation simulation)
+    /// <summary>Stops a follower, and lets the others write what it can get only by a snapshot.</summary>
+    internal static async Task<(MemberWorld World, byte Away)> FillAsync(
+        Simulation simulation, int largeZnodes = 10, int tickMs = 50)
     {
         var world = new MemberWorld(simulation) { Network = { Latency = static _ => TimeSpan.FromMilliseconds(25) } };
+        world.Tick = TimeSpan.FromMilliseconds(tickMs);
         await world.StartThreeAsync();
         byte away = (byte)(world.Leader % 3 + 1);
         await world.StopAsync(away);
         await using CoordinationClient client = await world.ConnectAsync("filler", world.Leader);
-        for (int i = 0; i < 10; i++)
+        for (int i = 0; i < largeZnodes; i++)
             await client.CreateAsync($"/large-{i}", new byte[900_000]);
         for (int i = 0; i < 100; i++)
             await client.CreateAsync($"/small-{i}");

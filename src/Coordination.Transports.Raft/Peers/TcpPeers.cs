@@ -112,7 +112,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
                 Member other = member with { Roles = default };
                 if (other.Id == _self || (routes.TryGetValue(other.Id, out Route? route) && route.Member == other))
                     continue;
-                string[] addresses = AddressesOf(other, route?.Member.Address);
+                string[] addresses = AddressesOf(other, hasChanged: route?.Member.Address is { Length: > 0 });
                 if (addresses.Length == 0)
                     continue; // It had no cluster before. Its address is known when it dials.
                 if (route is not null && route.Member == default && route.Link.HasAddresses(addresses))
@@ -258,14 +258,13 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     }
 
     // The address in the options may be newer than the cluster's, for example after all members have moved. It is older
-    // if the member has just left it. To try it first would interrupt a connection for as long as an attempt takes.
-    private string[] AddressesOf(Member member, string? left)
+    // than a change that has just come. To try it first would interrupt a connection for as long as an attempt takes.
+    private string[] AddressesOf(Member member, bool hasChanged)
     {
         string[] named = [.. options.Peers.Where(seed => seed.Id == member.Id).Select(seed => seed.Address)];
         if (options.FixedPeers)
             return named;
-        bool areOld = left is not null && named.Contains(left);
-        string[] all = areOld ? [member.Address, .. named] : [.. named, member.Address];
+        string[] all = hasChanged ? [member.Address, .. named] : [.. named, member.Address];
         return [.. all.Where(address => address.Length > 0).Distinct(StringComparer.Ordinal)];
     }
 

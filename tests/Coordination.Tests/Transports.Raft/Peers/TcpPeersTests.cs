@@ -141,8 +141,8 @@ public sealed class TcpPeersTests
     }
 
     /// <summary>The options still name the machine that it has left, and that does not answer.</summary>
-    [Fact]
-    public async Task A_member_that_has_moved_is_looked_for_at_its_new_address_first()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task A_member_that_has_moved_is_looked_for_at_its_new_address_first(bool hasMovedBefore)
     {
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
@@ -153,6 +153,8 @@ public sealed class TcpPeersTests
         await using TcpPeers second = Start(2, heard);
         var members = new Membership([MemberAt(1, _members[0].Address), MemberAt(2, left)]);
         first.Connect(members);
+        if (hasMovedBefore)
+            first.Connect(members = members.To([MemberAt(1, _members[0].Address), MemberAt(2, "127.0.0.1:1")]));
 
         first.Connect(members.To([MemberAt(1, _members[0].Address), MemberAt(2, _members[1].Address)]));
         first.Send(2, new PeerMessage.Ping(1, 0, 1, true));

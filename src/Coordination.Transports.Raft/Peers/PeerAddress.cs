@@ -52,15 +52,17 @@ internal static class PeerAddress
         try
         {
             IPEndPoint resolved = Resolve(own, find: find);
-            return resolved.Address.Equals(OwnNameOfMachine) && HasName(own)
-                ? new IPEndPoint(All, resolved.Port)
-                : resolved;
+            return IsNameOfMachine(own, resolved) ? new IPEndPoint(All, resolved.Port) : resolved;
         }
         catch (SocketException) when (TrySplit(own, out _, out int port))
         {
             return new IPEndPoint(All, port);
         }
     }
+
+    /// <summary>Whether a name means a loopback address here, although other machines reach this one by it.</summary>
+    public static bool IsNameOfMachine(string own, IPEndPoint resolved) =>
+        resolved.Address.Equals(OwnNameOfMachine) && HasName(own);
 
     /// <summary>
     /// Creates a socket for an address. For IPv4 it is not a dual one, so that tools show the address as it was given.

@@ -316,7 +316,10 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         if (MayLeaveLoopback(security))
             return PeerAddress.ListenAt(own, FindOwnHost);
         IPEndPoint address = PeerAddress.Resolve(own, find: FindOwnHost);
-        if (!IPAddress.IsLoopback(address.Address))
+
+        // Before its rollout, such a member listened on all addresses. On loopback it would be cut off without a word.
+        bool wasReachable = options.PeerRollout != PeerRollout.None && PeerAddress.IsNameOfMachine(own, address);
+        if (wasReachable || !IPAddress.IsLoopback(address.Address))
         {
             (string lack, string remedy) = options.PeerRollout == PeerRollout.None
                 ? ("neither PeerSecret nor PeerTls is set", "")

@@ -44,6 +44,16 @@ public sealed class StaleNameTests : IDisposable
     }
 
     [Fact]
+    public void The_own_name_of_a_Debian_machine_is_no_loopback_address_for_a_rollout()
+    {
+        var options = new RaftReplicaOptions { PeerSecret = "secret", PeerRollout = PeerRollout.UseSecret };
+
+        var refused = Assert.Throws<OptionsValidationException>(() => Start(Name, options, means: "127.0.1.1"));
+
+        Assert.EndsWith("or set AllowUnauthenticatedPeers.", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Without_authentication_it_is_refused_and_listens_nowhere()
     {
         Assert.Throws<OptionsValidationException>(() => Start(Name, new RaftReplicaOptions()));

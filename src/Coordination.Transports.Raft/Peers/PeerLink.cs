@@ -37,6 +37,7 @@ internal sealed class PeerLink(
 
     private readonly IWorkScheduler _scheduler = scheduler;
     private readonly PeerOutage _outage = new(links.Time);
+    private readonly BriefConnections _brief = new(links.Time);
     private readonly HostLookups _lookups = new(scheduler, links.Time, Dns.GetHostAddresses, GraceOfDns);
     private byte[]? _buffer; // Made by the first send, where a full heap costs only that attempt.
     private Socket? _socket;
@@ -118,7 +119,9 @@ internal sealed class PeerLink(
         long bytes = messages.Sum(static message => (long)PeerCodec.MostBytesOf(message));
         try
         {
-            if (Interlocked.Exchange(ref _isDoubted, false) || HasEnded() || HasJoinedSince())
+            if (HasEnded())
+                OnClosed();
+            if (Interlocked.Exchange(ref _isDoubted, false) || HasJoinedSince())
                 HangUp();
             if (_stream is not null || TryDial())
                 Send(messages);
@@ -177,10 +180,17 @@ internal sealed class PeerLink(
         socket.Blocking = false; // The link only writes from here on, and must not block other actors.
         (_refusedAt, _dialled) = (0, null);
         _turn = turn; // The address works, so the next connection tries it first.
-        _outage.End();
-        PeerLog.Connected(links.Logger, self.Replica.ReplicaId, peer, _address);
+        _brief.OnConnected();
+        if (!_brief.AreRefusals)
+            EndOutage();
         links.Receiver.OnConnected(peer);
         return true;
+    }
+
+    private void EndOutage()
+    {
+        _outage.End();
+        PeerLog.Connected(links.Logger, links.Self().Replica.ReplicaId, peer, _address);
     }
 
     /// <summary>
@@ -266,6 +276,8 @@ internal sealed class PeerLink(
         }
 
         stream.Write(_buffer.AsSpan(0, length));
+        if (_brief.TakeAcceptance())
+            EndOutage();
     }
 
     private static void SendLong(Stream stream, PeerMessage message, int most)
@@ -282,11 +294,21 @@ internal sealed class PeerLink(
         (_stream, _socket, _dialled) = (null, null, null);
     }
 
+    private void OnClosed()
+    {
+        HangUp();
+        _brief.OnClosed();
+        if (_brief.AreRefusals)
+            Complain(_address, "it closes each connection after the handshake, see its log", isRefused: true);
+    }
+
     private void Lose(Exception error)
     {
         // Messages are dropped during the pause. After a broken connection they are the ones that make up for the loss.
         if (_stream is null)
             _refusedAt = Math.Max(1, links.Time.GetTimestamp());
+        else if (error is IOException or SocketException)
+            OnClosed();
         HangUp();
         _losses++;
         // The hello or the certificate of the other side was wrong. A broken connection has another exception inside.

@@ -207,6 +207,12 @@ internal sealed class SimulatedNetwork(Simulation simulation)
 
         public void Renew(byte peer) => Drop(peer).ForEach(ShowClose);
 
+        public void Renew(ReplicaIdentity stranger)
+        {
+            if (network.Find(stranger) is { } to && _links.Remove(to, out Link? link))
+                link.IsBroken = true;
+        }
+
         /// <summary>Ends the connections to a replica, and returns their receivers.</summary>
         public List<Station> Drop(byte peer)
         {

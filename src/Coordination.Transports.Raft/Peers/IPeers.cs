@@ -40,6 +40,12 @@ internal interface IPeers : IAsyncDisposable
         // Only a real network has connections that look sound and deliver nothing.
     }
 
+    /// <summary>Replaces the connection that <see cref="Answer"/> uses, as the other method does.</summary>
+    void Renew(ReplicaIdentity stranger)
+    {
+        // Only a real network has connections that look sound and deliver nothing.
+    }
+
     /// <summary>Answers a replica that is not a member. A member may have the same number.</summary>
     void Answer(ReplicaIdentity stranger, PeerMessage message);
 

@@ -161,22 +161,9 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
 
     public void Renew(byte peer) => _routes.GetValueOrDefault(peer)?.Link.Renew();
 
-    public void Answer(ReplicaIdentity stranger, PeerMessage message)
-    {
-        PeerLink? link = null;
-        lock (_gate)
-        {
-            // A replica keeps one connection from each other one, so two links to it would close each other's.
-            if (_routes.TryGetValue(stranger.ReplicaId, out Route? route)
-                && (route.LeadsTo(stranger) || route.Link.HasMet(stranger)))
-                link = route.Link;
-            else if (_strangers.TryGetValue(stranger.ReplicaId, out var known)
-                && known.Incarnation == stranger.Incarnation)
-                link = known.Link;
-        }
+    public void Renew(ReplicaIdentity stranger) => LinkTo(stranger)?.Renew();
 
-        link?.Send(message);
-    }
+    public void Answer(ReplicaIdentity stranger, PeerMessage message) => LinkTo(stranger)?.Send(message);
 
     public void StopListening() => _listener?.Dispose();
 
@@ -210,6 +197,19 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         }
 
         return all;
+    }
+
+    private PeerLink? LinkTo(ReplicaIdentity stranger)
+    {
+        lock (_gate)
+        {
+            // A replica keeps one connection from each other one, so two links to it would close each other's.
+            if (_routes.TryGetValue(stranger.ReplicaId, out Route? route)
+                && (route.LeadsTo(stranger) || route.Link.HasMet(stranger)))
+                return route.Link;
+            return _strangers.TryGetValue(stranger.ReplicaId, out var known)
+                && known.Incarnation == stranger.Incarnation ? known.Link : null;
+        }
     }
 
     private void OnDialled(ReplicaIdentity from, IPEndPoint endPoint, byte[]? certificate)

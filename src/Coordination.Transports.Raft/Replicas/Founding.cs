@@ -136,10 +136,12 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
 
         // A member of the cluster may not be in the options, and it can add only replicas that have greeted it.
         IEnumerable<byte> members = cluster?.Members.ToArray().Select(member => member.Id) ?? [];
-        foreach (byte id in _seeds.Concat(found).Select(peer => peer.Id).Union(members))
+        bool isInVain = (_greetings + 1) % SilentLinks.MostVainQuestions == 0;
+        foreach (byte id in _seeds.Concat(found).Select(peer => peer.Id).Union(members).Except([_own.ReplicaId]))
         {
-            if (id != _own.ReplicaId)
-                _peers.Send(id, greeting);
+            if (isInVain)
+                _peers.Renew(id);
+            _peers.Send(id, greeting);
         }
 
         if (cluster is not null)

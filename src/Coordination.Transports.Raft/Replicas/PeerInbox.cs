@@ -119,7 +119,7 @@ internal sealed class PeerInbox(
             })
             Take(from.ReplicaId, message);
         if (message is PeerMessage.Core { Message: VoteRequest } or PeerMessage.Ping)
-            parts.Peers.Answer(from, Members());
+            parts.Links.Answer(from, Members(), parts.Peers);
     }
 
     private void Greet(ReplicaIdentity from, PeerMessage.Greeting greeting)
@@ -138,7 +138,7 @@ internal sealed class PeerInbox(
         {
             if (greeting.Level >= levels.InForce) // Otherwise the answer shows that it is too old.
                 roster.OnApplicant(from);
-            parts.Peers.Answer(from, Members());
+            parts.Links.Answer(from, Members(), parts.Peers);
         }
     }
 

@@ -2,6 +2,7 @@ using Coordination.Raft;
 using Coordination.Raft.Members;
 using Coordination.Raft.Messages;
 using Coordination.Transports.Raft.Peers;
+using Coordination.Transports.Raft.Storage;
 
 namespace Coordination.Transports.Raft.Replicas;
 
@@ -14,6 +15,10 @@ internal sealed class SilentLinks
     /// <summary>30 s by default. On a slow link, a question may wait that long behind a part of a snapshot.</summary>
     private const int MostTicks = 600;
 
+    /// <summary>A replica that is no member asks ten times a second or more, until it has an answer that helps.</summary>
+    public const int MostVainQuestions = 300;
+
+    private readonly int[] _questions = new int[byte.MaxValue + 1];
     private readonly int[] _ticks = new int[byte.MaxValue + 1];
     private readonly bool[] _hasAnswered = new bool[byte.MaxValue + 1];
 
@@ -28,6 +33,14 @@ internal sealed class SilentLinks
         if (message is PeerMessage.Pong or PeerMessage.Core { Message: HeartbeatAnswer }
             or PeerMessage.SnapshotPart { Offset: > 0 })
             Volatile.Write(ref _hasAnswered[peer], true);
+    }
+
+    /// <summary>Answers a replica that is no member. If it keeps asking, the answers may not arrive.</summary>
+    public void Answer(ReplicaIdentity stranger, PeerMessage answer, IPeers peers)
+    {
+        if (Interlocked.Increment(ref _questions[stranger.ReplicaId]) % MostVainQuestions == 0)
+            peers.Renew(stranger);
+        peers.Answer(stranger, answer);
     }
 
     /// <summary>A leader expects answers of all, a follower of its leader, and any other replica of anybody.</summary>

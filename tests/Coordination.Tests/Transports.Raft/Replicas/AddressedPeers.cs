@@ -39,6 +39,8 @@ internal sealed class AddressedPeers(IPeers inner) : IPeers, IPeerReceiver
 
     public void Renew(byte peer) => inner.Renew(peer);
 
+    public void Renew(ReplicaIdentity stranger) => inner.Renew(stranger);
+
     public void Answer(ReplicaIdentity stranger, PeerMessage message) => inner.Answer(stranger, message);
 
     public void OnMessage(ReplicaIdentity from, PeerMessage message)

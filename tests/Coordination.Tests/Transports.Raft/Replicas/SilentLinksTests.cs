@@ -44,6 +44,43 @@ public sealed class SilentLinksTests
     });
 
     [Fact]
+    public Task A_new_replica_is_added_although_its_connections_swallow_messages() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        world.Start(4, 1, 2, 3, 4);
+        await world.PassAsync(500);
+        for (byte other = 1; other <= 3; other++)
+            world.Network.Swallow(4, other);
+        await world.PassAsync(5_000);
+
+        Task adding = world.AddAsync(4, over: 1);
+        await world.PassAsync(35_000);
+
+        Assert.True(adding.IsCompletedSuccessfully);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_removed_replica_learns_it_although_the_connections_to_it_swallow_messages() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await world.PassAsync(2_000);
+        (byte leader, byte removed) = (world.Leader, (byte)((world.Leader % 3) + 1));
+        foreach (byte other in world.Replicas.Keys)
+            world.Network.Swallow(other, removed);
+
+        await world.RemoveAsync(removed, over: leader);
+        await world.PassAsync(35_000);
+
+        Assert.True(world.Replicas[removed].Failed.IsCancellationRequested);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task A_leader_that_is_lost_and_found_again_and_again_does_not_flood_the_log() =>
         Simulation.RunAsync(1, async simulation =>
     {

@@ -15,7 +15,7 @@ internal sealed class SilentLinks
     /// <summary>30 s by default. On a slow link, a question may wait that long behind a part of a snapshot.</summary>
     private const int MostTicks = 600;
 
-    /// <summary>A replica that is no member asks ten times a second or more, until it has an answer that helps.</summary>
+    /// <summary>30 s at most: a replica that is no member asks ten times a second or more.</summary>
     public const int MostVainQuestions = 300;
 
     private readonly int[] _questions = new int[byte.MaxValue + 1];

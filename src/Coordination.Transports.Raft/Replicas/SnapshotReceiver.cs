@@ -111,10 +111,12 @@ internal sealed partial class SnapshotReceiver(
             return;
         }
 
-        bool isLate = _file is not null && part.Term < _term;
+        // A late first part must not discard the later ones. The leader would go on behind them.
+        bool isLate = _file is not null
+            && (part.Term < _term || (IsOfTransfer(peer, part) && _file.Length > part.Bytes.Length));
         if (part.Offset == 0 && !isLate && !PlantedBugs.IsOn(PlantedBugs.IgnoresSnapshots))
             Begin(peer, part);
-        if (_file is null || _sender != peer || _position != part.Position || _bytes != part.Length)
+        if (_file is null || !IsOfTransfer(peer, part))
         {
             parts.Peers.Send(peer, new PeerMessage.SnapshotWanted(part.Position, Offset: 0));
             return;
@@ -135,6 +137,9 @@ internal sealed partial class SnapshotReceiver(
         parts.Peers.Send(peer, new PeerMessage.SnapshotWanted(part.Position, wanted));
         ActorThread.HandOn(); // The next part takes a sync, and the last one seconds.
     }
+
+    private bool IsOfTransfer(byte peer, PeerMessage.SnapshotPart part) =>
+        _sender == peer && _position == part.Position && _bytes == part.Length;
 
     private bool TryInstall(SnapshotFileWriter file, byte peer, PeerMessage.SnapshotPart part)
     {

@@ -25,7 +25,7 @@ internal sealed class ImportedTree(ulong pathSeed)
     /// <summary>The latest time of any znode or transaction.</summary>
     public long TimeMs { get; set; }
 
-    /// <summary>The highest zxid in the stats of the snapshot.</summary>
+    /// <summary>The highest zxid of a transaction in the stats of the snapshot.</summary>
     public long NewestInSnapshot { get; private set; }
 
     /// <summary>The znodes whose ACL is in no file. They allow nothing.</summary>
@@ -55,7 +55,12 @@ internal sealed class ImportedTree(ulong pathSeed)
     public bool TryAdd(string path, in ZnodeContent content, int acl, in PersistedStat stat)
     {
         TimeMs = Math.Max(TimeMs, Math.Max(stat.CtimeMs, stat.MtimeMs));
-        NewestInSnapshot = Math.Max(NewestInSnapshot, Math.Max(stat.Mzxid, stat.Pzxid));
+        foreach (long zxid in (ReadOnlySpan<long>)[stat.Mzxid, stat.Pzxid])
+        {
+            if (ZooKeeperImport.IsOfTransaction(zxid))
+                NewestInSnapshot = Math.Max(NewestInSnapshot, zxid);
+        }
+
         if (path.Length == 0)
         {
             Store.Plant(Make("", content, PathHash.Root(pathSeed), ZnodeStore.RootSlot, acl, stat));

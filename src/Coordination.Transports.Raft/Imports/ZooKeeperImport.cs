@@ -16,9 +16,9 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
     private const string LogPrefix = "log.";
     private const int EpochBits = 32;
 
+    private readonly List<long> _shown = []; // The zxids that the snapshots show. The logs must reach each.
     private long _zxid;
     private long _logged; // The zxid of the last transaction in the logs.
-    private long _reached; // The highest zxid that the snapshots show. The logs must reach it.
 
     /// <exception cref="StorageException">
     /// ZooKeeper would not start from these files, or there is no transaction log. A missing log is accepted only if
@@ -46,8 +46,9 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
             int first = Math.Max(0, Array.FindLastIndex(paths, path => ZxidOf(path) <= snapshot));
             for (int i = first; i < paths.Length; i++)
                 ReadLog(tree, paths[i], snapshot, next: paths.ElementAtOrDefault(i + 1));
-            if (_logged < _reached && (paths.Length > 0 || snapshot < _reached))
-                Log.LogsEndEarly(logger, logs, new Zxid(_logged), new Zxid(_reached));
+            long reached = _shown.Max();
+            if (_logged < reached && (paths.Length > 0 || snapshot < reached))
+                Log.LogsEndEarly(logger, logs, new Zxid(_logged), new Zxid(reached));
             return Finish(tree, data);
         }
         catch (Exception error) when (error is UnauthorizedAccessException or (IOException and not StorageException))
@@ -55,6 +56,12 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
             throw DiskError.Translate(error, reading, "read");
         }
     }
+
+    /// <summary>
+    /// Whether a transaction can have this zxid. The first zxid of an epoch stands for the election. Snapshots are
+    /// named after it, and <c>/zookeeper/config</c> has it in its stat, but no log has it.
+    /// </summary>
+    public static bool IsOfTransaction(long zxid) => (uint)zxid != 0;
 
     private ZnodeTree Finish(ImportedTree tree, string directory)
     {
@@ -77,12 +84,12 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
         List<(string Path, StorageException Fault)> skipped = [];
         foreach (string path in List(directory, SnapshotPrefix, ZooKeeperSnapshot.IsCompression).Reverse())
         {
-            _reached = Math.Max(_reached, ZxidOf(path));
+            _shown.Add(ZxidOf(path));
             try
             {
                 ImportedTree tree = ZooKeeperSnapshot.Read(path);
                 _zxid = ZxidOf(path);
-                _reached = Math.Max(_reached, tree.NewestInSnapshot);
+                _shown.Add(tree.NewestInSnapshot);
                 skipped.ForEach(newer => Log.SnapshotLeftOut(logger, newer.Path, newer.Fault.Message));
                 return tree;
             }
@@ -118,8 +125,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
             if (transactions.Apply(transaction, snapshot, out long zxid) is { } fault)
                 throw log.Damaged(fault);
             _logged = Math.Max(_logged, zxid);
-            bool beginsEpoch = zxid >> EpochBits > _zxid >> EpochBits && (uint)zxid <= 1;
-            if (zxid > _zxid + 1 && !beginsEpoch)
+            if (zxid > _zxid + 1 && !IsNextInLaterEpoch(zxid))
                 Log.Missing(logger, new Zxid(_zxid), new Zxid(zxid), path);
             _zxid = Math.Max(_zxid, zxid);
         }
@@ -129,6 +135,10 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
         else if (log.IsTorn)
             Log.Torn(logger, path, log.Offset);
     }
+
+    // An epoch may end at any zxid, so only a snapshot can show that its last transactions are missing.
+    private bool IsNextInLaterEpoch(long zxid) => zxid >> EpochBits > _zxid >> EpochBits && (uint)zxid <= 1
+        && !_shown.Exists(shown => IsOfTransaction(shown) && _zxid < shown && shown < zxid);
 
     // The caller may pass the dataDir, or the version-2 directory in it.
     private static string VersionOf(string directory)

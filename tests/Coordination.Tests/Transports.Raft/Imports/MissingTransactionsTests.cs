@@ -185,4 +185,50 @@ public sealed class MissingTransactionsTests : IDisposable
 
         Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportMissesTransactions));
     }
+
+    [Theory]
+    [InlineData(0x65, 0)]
+    [InlineData(0x66, 1)]
+    [InlineData(0x1_0000_0005, 1)]
+    [InlineData(0x1_0000_0000, 0)]
+    [InlineData(0x2_0000_0000, 0)]
+    [InlineData(0x2_0000_0001, 0)]
+    public void A_damaged_snapshot_shows_a_gap_before_a_new_epoch(long zxid, int warnings)
+    {
+        _files.Create(0x65, "/a");
+        _files.Create(0x2_0000_0001, "/b");
+        File.WriteAllBytes(Path.Combine(_files.Folder, $"snapshot.{zxid:x}"), "ZKSN"u8);
+        File.WriteAllBytes(Path.Combine(_files.Folder, "snapshot.200000001"), "ZKSN"u8);
+
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+
+        Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportMissesTransactions));
+    }
+
+    [Theory, InlineData(0x65, 0), InlineData(0x66, 1)]
+    public void A_change_during_the_snapshot_shows_a_gap_before_a_new_epoch(long zxid, int warnings)
+    {
+        _files.Znodes.AddRange([new("/changed", Pzxid: zxid), new("/elected", Pzxid: 0x1_0000_0000)]);
+        _files.WriteSnapshot();
+        _files.Create(0x65, "/a");
+        _files.Create(0x2_0000_0001, "/b");
+
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+
+        Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportMissesTransactions));
+    }
+
+    // A follower has got it from its leader, or the log was truncated after it was taken.
+    [Fact]
+    public void The_imported_snapshot_fills_a_gap_before_a_new_epoch()
+    {
+        _files.Create(0x65, "/a");
+        _files.Znodes.Add(new("/changed", Pzxid: 0x5000));
+        _files.WriteSnapshot(0x5000);
+        _files.Create(0x2_0000_0001, "/b");
+
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+
+        Assert.Empty(_log.Lines);
+    }
 }

@@ -34,7 +34,7 @@ internal sealed class ZooKeeperFiles : IDisposable
         Directory.Delete(Folder, recursive: true);
     }
 
-    public void WriteSnapshot()
+    public void WriteSnapshot(long zxid = SnapshotZxid)
     {
         // A header with an id, the sessions, and no ACL.
         List<byte> file = [.. "ZKSN"u8, .. Int32(2), .. Int64(-1), .. Int32(Sessions.Count)];
@@ -49,7 +49,7 @@ internal sealed class ZooKeeperFiles : IDisposable
 
         file.AddRange(Text("/"));
         file.AddRange([.. Int64(Adler32.Of([.. file])), .. Text("/")]);
-        File.WriteAllBytes(Path.Combine(Folder, $"snapshot.{SnapshotZxid:x}"), [.. file]);
+        File.WriteAllBytes(Path.Combine(Folder, $"snapshot.{zxid:x}"), [.. file]);
     }
 
     /// <summary>Writes the log with the transactions so far.</summary>

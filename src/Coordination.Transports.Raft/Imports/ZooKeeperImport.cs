@@ -84,18 +84,18 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
         List<(string Path, StorageException Fault)> skipped = [];
         foreach (string path in List(directory, SnapshotPrefix, ZooKeeperSnapshot.IsCompression).Reverse())
         {
-            _shown.Add(ZxidOf(path));
             try
             {
                 ImportedTree tree = ZooKeeperSnapshot.Read(path);
                 _zxid = ZxidOf(path);
-                _shown.Add(tree.NewestInSnapshot);
+                _shown.AddRange(tree.NewestInSnapshot, IsOfTransaction(_zxid) ? _zxid : 0);
                 skipped.ForEach(newer => Log.SnapshotLeftOut(logger, newer.Path, newer.Fault.Message));
                 return tree;
             }
             catch (StorageException error)
             {
                 skipped.Add((path, error));
+                _shown.Add(ZxidOf(path));
             }
         }
 

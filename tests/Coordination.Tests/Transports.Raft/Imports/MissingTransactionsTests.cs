@@ -231,4 +231,16 @@ public sealed class MissingTransactionsTests : IDisposable
 
         Assert.Empty(_log.Lines);
     }
+
+    [Fact]
+    public void The_logs_need_not_reach_the_election_after_which_the_snapshot_was_taken()
+    {
+        _files.Create(0x65, "/a");
+        _files.Znodes.Add(new("/a", Pzxid: 0x65));
+        _files.WriteSnapshot(0x2_0000_0000);
+
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+
+        Assert.Empty(_log.Lines);
+    }
 }

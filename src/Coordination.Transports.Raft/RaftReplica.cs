@@ -155,11 +155,14 @@ public sealed class RaftReplica : IAsyncDisposable
     /// ZooKeeper's <c>dataLogDir</c>, if it has one. To import a snapshot without transaction logs, pass
     /// <paramref name="dataDirectory"/> again.
     /// </param>
-    /// <param name="logger">Gets a warning for everything that was left out, such as a damaged snapshot.</param>
+    /// <param name="logger">
+    /// Gets a warning for everything that was left out. Passing one accepts the loss of data: read its warnings.
+    /// </param>
     /// <returns>The zxid of the last transaction.</returns>
     /// <exception cref="IOException">
     /// The directory is not empty, there is no transaction log, or the files are so damaged that ZooKeeper would not
-    /// start from them. The message names the file and the offset.
+    /// start from them. The message names the file and the offset. Without a logger, the import is also refused if
+    /// transactions or ACLs are missing, or if a log may be cut off. You can repeat it in the same directory.
     /// </exception>
     public static Zxid ImportZooKeeper(
         string directory, string dataDirectory, string? logDirectory = null, ILogger? logger = null)
@@ -169,7 +172,7 @@ public sealed class RaftReplica : IAsyncDisposable
         var storage = new DiskStorage(directory);
         using IDisposable held = FoundingTree.Claim(storage);
         using SnapshotFileWriter founding = FoundingTree.Begin(storage);
-        ZnodeTree tree = new ZooKeeperImport(logger ?? NullLogger.Instance).Read(dataDirectory, logDirectory);
+        ZnodeTree tree = new ZooKeeperImport(logger).Read(dataDirectory, logDirectory);
         FoundingTree.Write(founding, tree);
         return tree.LastZxid;
     }

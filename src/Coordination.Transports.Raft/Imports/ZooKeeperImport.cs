@@ -2,6 +2,7 @@ using System.Globalization;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Tree;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Coordination.Transports.Raft.Imports;
 
@@ -9,20 +10,24 @@ namespace Coordination.Transports.Raft.Imports;
 /// Reads ZooKeeper's files as ZooKeeper does when it starts (<c>FileTxnSnapLog.restore</c>): the newest complete
 /// snapshot, then all transactions after it.
 /// </summary>
-internal sealed partial class ZooKeeperImport(ILogger logger)
+/// <param name="logger">Gets the warnings. If it is null, a warning about lost data is thrown instead.</param>
+internal sealed partial class ZooKeeperImport(ILogger? logger)
 {
     private const string VersionDirectory = "version-2";
     private const string SnapshotPrefix = "snapshot.";
     private const string LogPrefix = "log.";
     private const int EpochBits = 32;
 
+    private readonly ILogger _losses = logger ?? new RefusingLogger();
+    private readonly ILogger _notes = logger ?? NullLogger.Instance;
+    private readonly List<string> _unknown = []; // The files that are left out for their names.
     private readonly List<long> _shown = []; // The zxids that the snapshots show. The logs must reach each.
     private long _zxid;
     private long _logged; // The zxid of the last transaction in the logs.
 
     /// <exception cref="StorageException">
     /// ZooKeeper would not start from these files, or there is no transaction log. A missing log is accepted only if
-    /// both arguments name the same directory.
+    /// both arguments name the same directory. Or data would be lost, and there is no logger.
     /// </exception>
     public ZnodeTree Read(string dataDirectory, string? logDirectory)
     {
@@ -48,7 +53,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
                 ReadLog(tree, paths[i], snapshot, next: paths.ElementAtOrDefault(i + 1));
             long reached = _shown.Max();
             if (_logged < reached && (paths.Length > 0 || snapshot < reached))
-                Log.LogsEndEarly(logger, logs, new Zxid(_logged), new Zxid(reached));
+                Log.LogsEndEarly(_losses, logs, new Zxid(_logged), new Zxid(reached));
             return Finish(tree, data);
         }
         catch (Exception error) when (error is UnauthorizedAccessException or (IOException and not StorageException))
@@ -65,8 +70,11 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
 
     private ZnodeTree Finish(ImportedTree tree, string directory)
     {
+        // A file that is named after a later transaction is no copy of one that was read.
+        foreach (string path in _unknown)
+            Log.UnknownName(ZxidOf(path) > _zxid && IsOfTransaction(ZxidOf(path)) ? _losses : _notes, path);
         if (tree.DeleteOwnerless(_zxid) is [var first, ..] ownerless)
-            Log.Ownerless(logger, ownerless.Length, first);
+            Log.Ownerless(_notes, ownerless.Length, first);
         if (tree.FirstInvalid is { } invalid)
         {
             throw new StorageException(StorageFault.Foreign,
@@ -75,7 +83,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
         }
 
         if (tree.WithoutAcl.Min(StringComparer.Ordinal) is { } closed)
-            Log.WithoutAcl(logger, tree.WithoutAcl.Count, closed);
+            Log.WithoutAcl(_losses, tree.WithoutAcl.Count, closed);
         return tree.Finish(_zxid);
     }
 
@@ -89,7 +97,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
                 ImportedTree tree = ZooKeeperSnapshot.Read(path);
                 _zxid = ZxidOf(path);
                 _shown.AddRange(tree.NewestInSnapshot, IsOfTransaction(_zxid) ? _zxid : 0);
-                skipped.ForEach(newer => Log.SnapshotLeftOut(logger, newer.Path, newer.Fault.Message));
+                skipped.ForEach(newer => Log.SnapshotLeftOut(_notes, newer.Path, newer.Fault.Message));
                 return tree;
             }
             catch (StorageException error)
@@ -114,7 +122,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
 
         // ZooKeeper may have stopped at such a moment, and starts from the file. But an interrupted copy is likelier.
         if (log is not { IsCutOff: false } && (next is null || ZxidOf(next) > _zxid + 1))
-            Log.CutOff(logger, path, new Zxid(_zxid));
+            Log.CutOff(_losses, path, new Zxid(_zxid));
     }
 
     private void Apply(TransactionLog log, ImportedTree tree, string path, long snapshot)
@@ -126,14 +134,14 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
                 throw log.Damaged(fault);
             _logged = Math.Max(_logged, zxid);
             if (zxid > _zxid + 1 && !IsNextInLaterEpoch(zxid))
-                Log.Missing(logger, new Zxid(_zxid), new Zxid(zxid), path);
+                Log.Missing(_losses, new Zxid(_zxid), new Zxid(zxid), path);
             _zxid = Math.Max(_zxid, zxid);
         }
 
         if (log.FindBehindEnd() is { } later)
-            Log.Hole(logger, path, log.Offset, later, new Zxid(_zxid));
+            Log.Hole(_losses, path, log.Offset, later, new Zxid(_zxid));
         else if (log.IsTorn)
-            Log.Torn(logger, path, log.Offset);
+            Log.Torn(_notes, path, log.Offset);
     }
 
     // An epoch may end at any zxid, so only a snapshot can show that its last transactions are missing.
@@ -155,8 +163,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger)
             .Where(path => ZxidOf(path) >= 0)
             .OrderBy(ZxidOf)
             .ToLookup(path => Path.GetFileName(path).Split('.', 3) is not [_, _, var more] || isKnownEnding(more));
-        foreach (string path in byKnownName[false])
-            Log.UnknownName(logger, path);
+        _unknown.AddRange(byKnownName[false]);
         return [.. byKnownName[true]];
     }
 

@@ -243,4 +243,73 @@ public sealed class MissingTransactionsTests : IDisposable
 
         Assert.Empty(_log.Lines);
     }
+
+    [Theory]
+    [InlineData("gap", "Transactions are missing between")]
+    [InlineData("early end", "but a snapshot has reached")]
+    [InlineData("hole", "and goes on at offset")]
+    [InlineData("cut", "may have been copied in part")]
+    [InlineData("acl", "has lost the ACLs")]
+    [InlineData("packed log", "log.68.gz is left out")]
+    public void A_loss_is_refused_without_a_logger_and_accepted_with_one(string loss, string text)
+    {
+        Lose(loss);
+
+        IOException refused = Assert.ThrowsAny<IOException>(() => RaftReplica.ImportZooKeeper(_replica, _files.Folder));
+        string[] left = Directory.GetFiles(_replica, "founding*");
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+
+        Assert.Contains(text, refused.Message, StringComparison.Ordinal);
+        Assert.EndsWith("To accept the loss, pass a logger to the import.", refused.Message, StringComparison.Ordinal);
+        Assert.Empty(left);
+        Assert.Contains(text, Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void What_is_left_out_without_a_loss_needs_no_logger()
+    {
+        _files.Znodes.Add(new("/ownerless", Owner: 7));
+        _files.WriteSnapshot();
+        _files.Create(0x65, "/a");
+        _files.Create(0x66, "/torn");
+        byte[] log = File.ReadAllBytes(_files.LogPath);
+        log[^(ZooKeeperFiles.PaddingBytes + 1)] = 0;
+        File.WriteAllBytes(_files.LogPath, log);
+        File.WriteAllBytes(_files.LogPath + ".bak", log);
+        File.WriteAllBytes(Path.Combine(_files.Folder, "snapshot.65"), "ZKSN"u8);
+
+        Assert.Equal(0x65, RaftReplica.ImportZooKeeper(_replica, _files.Folder).Value);
+    }
+
+    private void Lose(string loss)
+    {
+        _files.Create(0x65, "/a");
+        int second = File.ReadAllBytes(_files.LogPath).Length - ZooKeeperFiles.PaddingBytes;
+        _files.Create(0x66, "/b");
+        _files.Create(0x67, "/c");
+        byte[] log = File.ReadAllBytes(_files.LogPath);
+        switch (loss)
+        {
+            case "gap":
+                _files.Create(0x69, "/d");
+                break;
+            case "early end":
+                _files.WriteSnapshot(0x69);
+                break;
+            case "hole":
+                log.AsSpan(second, ZooKeeperFiles.PaddingBytes).Clear();
+                File.WriteAllBytes(_files.LogPath, log);
+                break;
+            case "cut":
+                File.WriteAllBytes(_files.LogPath, log[..second]);
+                break;
+            case "acl":
+                _files.Znodes.Add(new("/closed", Acl: 5));
+                _files.WriteSnapshot();
+                break;
+            case "packed log":
+                File.WriteAllBytes(Path.Combine(_files.Folder, "log.68.gz"), []);
+                break;
+        }
+    }
 }

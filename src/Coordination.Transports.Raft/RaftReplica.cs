@@ -192,8 +192,8 @@ public sealed class RaftReplica : IAsyncDisposable
     /// <returns>The zxid of the last write.</returns>
     /// <exception cref="ArgumentException">No survivor is named, or a path is null, empty or white space.</exception>
     /// <exception cref="IOException">
-    /// The directory is not empty; that of a survivor is in use, is damaged or has no data; or the survivors belong to
-    /// different clusters.
+    /// The directory is not empty; that of a survivor is in use, is damaged, was copied in part or has no data; or the
+    /// survivors belong to different clusters.
     /// </exception>
     public static Zxid SalvageReplicas(string directory, params IReadOnlyList<string> survivors)
     {

@@ -28,7 +28,7 @@ internal static class Salvage
         Guid? cluster = null;
         return survivors.MaxBy(survivor =>
         {
-            using DataDirectory directory = DataDirectory.OpenJoined(survivor);
+            using DataDirectory directory = Open(survivor);
             if ((cluster ??= directory.Identity.ClusterId) != directory.Identity.ClusterId)
             {
                 throw new StorageException(StorageFault.Foreign,
@@ -40,15 +40,26 @@ internal static class Salvage
         })!; // Not null: there are several.
     }
 
-    private static RecoveredLog ReadLog(DataDirectory directory, long firstNeeded)
+    private static DataDirectory Open(IStorage survivor)
     {
-        using DurableMark mark = DurableMark.Open(directory.Storage);
-        return LogRecovery.Read(directory, mark.Batch, firstNeeded).ToLog();
+        if (survivor.List(SegmentName.Directory).Any())
+            RequireMark(survivor); // Before the lock, which is a file too.
+        return DataDirectory.OpenJoined(survivor);
     }
+
+    // Only the mark tells a log that was copied in part from one whose last batch a crash has torn.
+    private static long RequireMark(IStorage survivor) => DurableMark.ReadBatch(survivor)
+        ?? throw new StorageException(StorageFault.Damaged,
+            $"{survivor.Locate(DurableMark.Name)} is missing or too short, so the directory may have been copied in "
+            + "part, and its log may lack answered writes. Copy the whole directory again. If there is no better "
+            + $"copy, accept the loss: create this file with {DurableMark.FileBytes} zero bytes, and salvage again.");
+
+    private static RecoveredLog ReadLog(DataDirectory directory, long firstNeeded) =>
+        LogRecovery.Read(directory, RequireMark(directory.Storage), firstNeeded).ToLog();
 
     private static ZnodeTree ReadTree(IStorage survivor)
     {
-        using DataDirectory directory = DataDirectory.OpenJoined(survivor);
+        using DataDirectory directory = Open(survivor);
         LogPosition newest = directory.Snapshots.List() is [var position, ..] ? position : default;
         RecoveredLog log = ReadLog(directory, newest.Index);
         RestoredTree? restored = log.Holds(newest) ? TryLoad(directory.Snapshots, newest) : null;

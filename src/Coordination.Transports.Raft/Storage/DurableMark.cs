@@ -10,6 +10,7 @@ namespace Coordination.Transports.Raft.Storage;
 internal sealed class DurableMark : IDisposable
 {
     public const string Name = "mark";
+    public const int FileBytes = 2 * SlotBytes;
     private const int SlotBytes = 4096;
     private const ulong Magic = 0x314B4D64726F6F43; // "CoordMK1", with the version of its format.
     private const int UsedBytes = 28;               // magic u64 | batch i64 | end of the batch i64 | crc32c u32
@@ -31,11 +32,11 @@ internal sealed class DurableMark : IDisposable
         IStorageFile? file = storage.Open(Name);
         try
         {
-            if (file is not { Length: >= 2 * SlotBytes })
+            if (file is not { Length: >= FileBytes })
             {
                 file?.Dispose();
                 file = storage.Create(Name);
-                file.Write(0, new byte[2 * SlotBytes]);
+                file.Write(0, new byte[FileBytes]);
                 file.Sync();
                 storage.SyncDirectory("");
             }
@@ -47,6 +48,15 @@ internal sealed class DurableMark : IDisposable
             file?.Dispose();
             throw;
         }
+    }
+
+    /// <summary>Reads <see cref="Batch"/>, and creates nothing. Returns null if the file is missing or short.</summary>
+    public static long? ReadBatch(IStorage storage)
+    {
+        using IStorageFile? file = storage.Open(Name);
+        if (file is not { Length: >= FileBytes })
+            return null;
+        return new DurableMark(file).Batch;
     }
 
     /// <summary>Records that a batch is durable, and its end in the segment.</summary>

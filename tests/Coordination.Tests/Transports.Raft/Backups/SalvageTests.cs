@@ -139,6 +139,39 @@ public sealed class SalvageTests
         Assert.Contains("holds no complete snapshot", missing.Message, StringComparison.Ordinal);
     });
 
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(null, true)]
+    [InlineData(0, false)]
+    [InlineData(DurableMark.FileBytes - 1, false)]
+    public Task An_interrupted_copy_is_refused_with_advice_that_works(int? markBytes, bool hasOther) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { Snapshots = new RaftReplicaOptions().Snapshots };
+        await world.StartThreeAsync();
+        await world.WriteAsync(10);
+        Zxid last = world.Replicas[1].Ensemble.LastZxid;
+        await world.StopAllAsync();
+        (SimulatedDisk copy, SimulatedDisk empty) = (world.DiskOf(1), new ReplicaUnderTest(simulation).Disk);
+        CutNewestSegment(copy);
+        copy.Delete(DurableMark.Name);
+        if (markBytes is { } bytes)
+            copy.Replace(DurableMark.Name, new byte[bytes]);
+        string[] files = [.. copy.Files.Keys.Order(StringComparer.Ordinal)];
+        IStorage[] survivors = hasOther ? [world.DiskOf(2), copy] : [copy];
+
+        StorageException refused = Assert.Throws<StorageException>(() => Salvage.Fill(empty, survivors));
+        StorageException again = Assert.Throws<StorageException>(() => Salvage.Fill(empty, survivors));
+
+        Assert.StartsWith(copy.Locate(DurableMark.Name), refused.Message, StringComparison.Ordinal);
+        Assert.Contains("create this file with 8192 zero bytes", refused.Message, StringComparison.Ordinal);
+        Assert.Equal(refused.Message, again.Message);
+        Assert.Equal(files, copy.Files.Keys.Order(StringComparer.Ordinal));
+        Assert.Empty(empty.Files);
+        copy.Replace(DurableMark.Name, new byte[8192]);
+        Assert.True(Salvage.Fill(empty, copy) < last);
+    });
+
     [Fact]
     public Task Survivors_of_two_clusters_are_refused() => Simulation.RunAsync(1, async simulation =>
     {
@@ -170,7 +203,7 @@ public sealed class SalvageTests
     });
 
     [Fact]
-    public async Task A_directory_in_use_or_without_data_is_refused_and_a_stopped_one_is_taken()
+    public async Task A_directory_in_use_or_without_data_or_mark_is_refused_and_a_stopped_one_is_taken()
     {
         DirectoryInfo root = Directory.CreateTempSubdirectory("coordination-salvage-");
         try
@@ -184,6 +217,13 @@ public sealed class SalvageTests
                 await client.CreateAsync("/kept");
                 Assert.Equal(StorageFault.InUse, FaultOf(fresh, old));
             }
+
+            File.Delete(Path.Combine(old, "lock"));
+            File.Move(Path.Combine(old, DurableMark.Name), old + ".mark");
+            string[] copied = Directory.GetFileSystemEntries(old);
+            Assert.Equal(StorageFault.Damaged, FaultOf(fresh, old));
+            Assert.Equal(copied, Directory.GetFileSystemEntries(old));
+            File.Move(old + ".mark", Path.Combine(old, DurableMark.Name));
 
             RaftReplica.SalvageReplicas(fresh, old);
 
@@ -208,6 +248,16 @@ public sealed class SalvageTests
         await world.StopAsync(leader);
         await client.DisposeAsync();
         await Assert.ThrowsAnyAsync<CoordinationException>(() => Task.WhenAll(writes));
+    }
+
+    private static void CutNewestSegment(SimulatedDisk disk)
+    {
+        string name = SegmentName.Of(disk.List(SegmentName.Directory).Max(SegmentName.FirstBatch) ?? 0);
+        byte[] bytes;
+        using (IStorageFile file = disk.Open(name)!) // Not null: it is listed.
+            file.Read(0, bytes = new byte[file.Length]);
+        int end = bytes.AsSpan().LastIndexOfAnyExcept((byte)0);
+        disk.Replace(name, bytes.AsSpan(0, (SegmentHeader.Size + end) / 2).ToArray());
     }
 
     private static LogPosition EndOf(SimulatedDisk disk)

@@ -35,7 +35,9 @@ internal static class Salvage
                     $"{survivor.Locate("")} belongs to another cluster than {survivors[0].Locate("")}.");
             }
 
-            LogPosition last = ReadLog(directory, firstNeeded: long.MaxValue).Last;
+            LogPosition newest = NewestSnapshotOf(directory);
+            RecoveredLog log = ReadLog(directory, newest.Index);
+            LogPosition last = Overtakes(newest, log) ? newest : log.Last;
             return (last.Term, last.Index);
         })!; // Not null: there are several.
     }
@@ -60,16 +62,42 @@ internal static class Salvage
     private static ZnodeTree ReadTree(IStorage survivor)
     {
         using DataDirectory directory = Open(survivor);
-        LogPosition newest = directory.Snapshots.List() is [var position, ..] ? position : default;
+        LogPosition newest = NewestSnapshotOf(directory);
         RecoveredLog log = ReadLog(directory, newest.Index);
+        if (Overtakes(newest, log))
+            return LoadOrRefuse(directory.Snapshots, newest);
         RestoredTree? restored = log.Holds(newest) ? TryLoad(directory.Snapshots, newest) : null;
-        if (restored is null) // It is damaged, or has come from a leader and was not installed yet.
+        if (restored is null)
             log = ReadLog(directory, firstNeeded: 0);
         if (log.Last.Index == 0)
             throw new StorageException(StorageFault.Foreign, $"{survivor.Locate("")} has not got any data yet.");
         restored ??= RestoredTree.Load(directory, log, SnapshotCheck.Refuse, newest: null, told: null);
         new TreeReplay(restored, background: null).Apply(log.After(restored.Header.Position));
         return restored.Tree;
+    }
+
+    private static LogPosition NewestSnapshotOf(DataDirectory directory) =>
+        directory.Snapshots.List() is [var newest, ..] ? newest : default;
+
+    /// <summary>
+    /// Whether a snapshot has committed entries that the log lacks. It has come from a leader and was not installed
+    /// yet, or the end of the log is lost. A replica would get these entries again, but there is no leader any more.
+    /// </summary>
+    private static bool Overtakes(LogPosition snapshot, RecoveredLog log) =>
+        snapshot.Index >= log.Start.Index && !log.Holds(snapshot);
+
+    private static ZnodeTree LoadOrRefuse(SnapshotFiles files, LogPosition position)
+    {
+        try
+        {
+            return RestoredTree.Load(files, position).Tree;
+        }
+        catch (StorageException error) when (error.Fault == StorageFault.Damaged)
+        {
+            throw new StorageException(error.Fault,
+                $"{error.Message} It has writes that the log lacks. Copy it again, or move it away to accept the loss.",
+                error);
+        }
     }
 
     /// <summary>Loads a snapshot; null if it is missing or damaged.</summary>

@@ -172,6 +172,38 @@ public sealed class SalvageTests
         Assert.True(Salvage.Fill(empty, copy) < last);
     });
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public Task A_snapshot_that_is_newer_than_the_log_counts(bool hasOther) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await world.StopAsync(1);
+        await world.PassAsync(2_000);
+        await world.WriteAsync(10);
+        Zxid ofOther = world.Replicas[2].Ensemble.LastZxid;
+        SimulatedDisk other = world.DiskOf(2).Copy();
+        await world.WriteAsync(300);
+        await world.StopAllAsync();
+        (SimulatedDisk survivor, SimulatedDisk empty) = (world.DiskOf(1), new ReplicaUnderTest(simulation).Disk);
+        string name = world.DiskOf(2).Files.Keys.Order(StringComparer.Ordinal)
+            .Last(name => name.EndsWith(".snap", StringComparison.Ordinal));
+        byte[] snapshot = Read(world.DiskOf(2), name);
+        IStorage[] survivors = hasOther ? [other, survivor] : [survivor];
+
+        survivor.Replace(name, snapshot);
+        Zxid salvaged = Salvage.Fill(empty, survivors);
+        survivor.Replace(name, snapshot.AsSpan(..^1).ToArray());
+
+        Assert.True(salvaged.Value > ofOther.Value + 100);
+        StorageException refused = Assert.Throws<StorageException>(() => Salvage.Fill(empty, survivors));
+        Assert.Matches($"{name} is damaged.* move it away", refused.Message);
+        survivor.Delete(name);
+        Assert.True(Salvage.Fill(empty, survivors) < salvaged);
+    });
+
     [Fact]
     public Task Survivors_of_two_clusters_are_refused() => Simulation.RunAsync(1, async simulation =>
     {
@@ -253,11 +285,17 @@ public sealed class SalvageTests
     private static void CutNewestSegment(SimulatedDisk disk)
     {
         string name = SegmentName.Of(disk.List(SegmentName.Directory).Max(SegmentName.FirstBatch) ?? 0);
-        byte[] bytes;
-        using (IStorageFile file = disk.Open(name)!) // Not null: it is listed.
-            file.Read(0, bytes = new byte[file.Length]);
+        byte[] bytes = Read(disk, name);
         int end = bytes.AsSpan().LastIndexOfAnyExcept((byte)0);
         disk.Replace(name, bytes.AsSpan(0, (SegmentHeader.Size + end) / 2).ToArray());
+    }
+
+    private static byte[] Read(SimulatedDisk disk, string name)
+    {
+        using IStorageFile file = disk.Open(name)!; // Not null: it is listed.
+        byte[] bytes = new byte[file.Length];
+        file.Read(0, bytes);
+        return bytes;
     }
 
     private static LogPosition EndOf(SimulatedDisk disk)

@@ -206,14 +206,15 @@ public sealed class RaftReplica : IAsyncDisposable
 
     /// <summary>
     /// Writes a backup of everything that the replica has at one moment: znodes, sessions and pending answers. The
-    /// replica serves clients meanwhile. Any member of a cluster can do it, while it has a majority.
+    /// replica serves clients meanwhile. Any member of a cluster can do it, while it has a majority. It first waits
+    /// until it has every write that any member has answered before the call.
     /// </summary>
     /// <param name="destination">A file or another stream. It is flushed, not closed.</param>
     /// <param name="cancellationToken">Stops the backup. The part that was written is not usable.</param>
     /// <returns>The zxid of the last change in the backup.</returns>
     /// <exception cref="InvalidOperationException">
-    /// The replica has failed, is disposed, has no majority, or is still catching up. Its data may then be old. Or
-    /// its memory is damaged, so that the backup could not be restored.
+    /// The replica has failed, is disposed, has no majority, is still catching up, or is a member at its limit of
+    /// connections. Its data may then be old. Or its memory is damaged, so that the backup could not be restored.
     /// </exception>
     /// <example><code>
     /// var durable = new FileStreamOptions
@@ -232,7 +233,7 @@ public sealed class RaftReplica : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(destination);
         ObjectDisposedException.ThrowIf(Ensemble.IsDisposed, this);
-        return Backup.WriteAsync(Backup.CaptureIfServing(Ensemble), destination, cancellationToken);
+        return Backup.SaveAsync(Ensemble, destination, cancellationToken);
     }
 
     /// <summary>

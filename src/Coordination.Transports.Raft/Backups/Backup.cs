@@ -12,15 +12,22 @@ namespace Coordination.Transports.Raft.Backups;
 /// </summary>
 internal static class Backup
 {
-    /// <summary>Captures the tree, unless it may be old. An old backup could replace a newer one unnoticed.</summary>
+    /// <summary>
+    /// Writes a backup with every write that any member has answered before the call, or throws. An old backup could
+    /// replace a newer one unnoticed.
+    /// </summary>
     /// <remarks>A failure between the check and the capture may have left half of a command in the tree.</remarks>
-    public static TreeImage CaptureIfServing(CoordinationEnsemble ensemble) =>
-        ensemble.TakesWrites && ensemble.Capture() is var image && ensemble.Failure is null
-            ? image
-            : throw new InvalidOperationException(
-                "The replica has failed, has no majority, or is still catching up, so its data may be old. Try again, "
-                + "or back up another member. If the majority is lost for good, stop this one and salvage its "
-                + "directory.");
+    public static async ValueTask<Zxid> SaveAsync(
+        CoordinationEnsemble ensemble, Stream destination, CancellationToken cancellationToken)
+    {
+        bool isSynced = await BackupSync.TryAsync(ensemble, cancellationToken).ConfigureAwait(false);
+        if (isSynced && ensemble.TakesWrites && ensemble.Capture() is var image && ensemble.Failure is null)
+            return await WriteAsync(image, destination, cancellationToken).ConfigureAwait(false);
+        throw new InvalidOperationException(
+            "The replica has stopped or failed, has no majority, is still catching up, or is at its limit of "
+            + "connections, so its data may be old. Try again, or back up another member. If the majority is lost for "
+            + "good, stop this one and salvage its directory.");
+    }
 
     public static async ValueTask<Zxid> WriteAsync(
         TreeImage image, Stream destination, CancellationToken cancellationToken)

@@ -69,7 +69,7 @@ public sealed class BackupTests
         byte[] undisturbed = await SaveAsync(replica);
         using var backup = new MemoryStream();
 
-        TreeImage begun = Backup.CaptureIfServing(replica.Ensemble);
+        TreeImage begun = replica.Ensemble.Capture();
         await replica.DisposeAsync();
         await Backup.WriteAsync(begun, backup, CancellationToken.None);
 

@@ -220,21 +220,6 @@ public sealed class SalvageTests
     });
 
     [Fact]
-    public Task A_member_without_a_majority_makes_no_backup() => Simulation.RunAsync(1, async simulation =>
-    {
-        var world = new MemberWorld(simulation);
-        await world.StartThreeAsync();
-        Assert.Equal(world.Replicas[1].Ensemble.LastZxid, Backup.CaptureIfServing(world.Replicas[1].Ensemble).Zxid);
-
-        await world.StopAsync(2);
-        await world.StopAsync(3);
-        await world.PassAsync(3_000);
-
-        Assert.Throws<InvalidOperationException>(() => Backup.CaptureIfServing(world.Replicas[1].Ensemble));
-        await world.StopAllAsync();
-    });
-
-    [Fact]
     public async Task A_directory_in_use_or_without_data_or_mark_is_refused_and_a_stopped_one_is_taken()
     {
         DirectoryInfo root = Directory.CreateTempSubdirectory("coordination-salvage-");

@@ -179,7 +179,7 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
         {
             if (_isDisposed || (_state.IsSuspended && !_state.ServesReaders) || _state.Failure is not null)
                 connection.Close(CloseReason.Unreachable);
-            else if (!_state.Connections.TryAdd(connection))
+            else if (!_state.Connections.TryAdd(connection, origin.IsOwn))
                 TurnAway(connection);
             woken = _state.TakeWoken();
         }

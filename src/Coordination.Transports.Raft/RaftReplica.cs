@@ -213,8 +213,8 @@ public sealed class RaftReplica : IAsyncDisposable
     /// <param name="cancellationToken">Stops the backup. The part that was written is not usable.</param>
     /// <returns>The zxid of the last change in the backup.</returns>
     /// <exception cref="InvalidOperationException">
-    /// The replica has failed, is disposed, has no majority, is still catching up, or is a member at its limit of
-    /// connections. Its data may then be old. Or its memory is damaged, so that the backup could not be restored.
+    /// The replica has failed, is disposed, has no majority, or is still catching up. Its data may then be old. Or
+    /// its memory is damaged, so that the backup could not be restored.
     /// </exception>
     /// <example><code>
     /// var durable = new FileStreamOptions

@@ -24,4 +24,7 @@ public sealed record ConnectionOrigin
     /// that they missed.
     /// </summary>
     public bool RemembersAnswers { get; init; } = true;
+
+    /// <summary>Whether the replica itself connects. The limit of connections does not refuse it.</summary>
+    internal bool IsOwn { get; init; }
 }

@@ -18,9 +18,9 @@ internal sealed class ConnectionRegistry(EnsembleLimits limits, Refusals refusal
     public EnsembleConnection[] ToArray() => [.. _connections];
 
     /// <summary>Adds a connection; false if a limit is reached.</summary>
-    public bool TryAdd(EnsembleConnection connection)
+    public bool TryAdd(EnsembleConnection connection, bool isOwn)
     {
-        if (_connections.Count >= limits.Connections)
+        if (_connections.Count >= limits.Connections && !isOwn)
         {
             refusals.AddConnection(address: null, limits.Connections);
             return false;

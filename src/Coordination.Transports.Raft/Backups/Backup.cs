@@ -24,9 +24,9 @@ internal static class Backup
         if (isSynced && ensemble.TakesWrites && ensemble.Capture() is var image && ensemble.Failure is null)
             return await WriteAsync(image, destination, cancellationToken).ConfigureAwait(false);
         throw new InvalidOperationException(
-            "The replica has stopped or failed, has no majority, is still catching up, or is at its limit of "
-            + "connections, so its data may be old. Try again, or back up another member. If the majority is lost for "
-            + "good, stop this one and salvage its directory.");
+            "The replica has stopped or failed, has no majority, or is still catching up, so its data may be old. Try "
+            + "again, or back up another member. If the majority is lost for good, stop this one and salvage its "
+            + "directory.");
     }
 
     public static async ValueTask<Zxid> WriteAsync(

@@ -12,11 +12,13 @@ namespace Coordination.Transports.Raft.Backups;
 /// </summary>
 internal sealed class BackupSync(Completion<bool> synced) : IConnectionSink
 {
-    /// <summary>Returns false if the replica does not serve, or has no room for a connection.</summary>
+    private static readonly ConnectionOrigin Own = new() { IsOwn = true };
+
+    /// <summary>Returns false if the replica does not serve.</summary>
     public static async ValueTask<bool> TryAsync(CoordinationEnsemble ensemble, CancellationToken cancellationToken)
     {
         var synced = new Completion<bool>(WorkScheduler.For(ensemble.Options.TimeProvider));
-        using var connection = (EnsembleConnection)ensemble.Accept(new BackupSync(synced), ConnectionOrigin.InProcess);
+        using var connection = (EnsembleConnection)ensemble.Accept(new BackupSync(synced), Own);
         lock (connection.State.Gate)
         {
             if (!connection.State.IsOneOfSeveral)

@@ -33,6 +33,20 @@ public sealed class MemberBackupTests
     });
 
     [Fact]
+    public Task A_member_at_its_limit_of_connections_makes_a_backup() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        byte full = FollowerOf(world);
+        await using CoordinationClient client = await world.ConnectAsync("only", full);
+        world.Replicas[full].Ensemble.Options.Limits.Connections = 1;
+
+        Assert.Equal(world.Replicas[full].Ensemble.LastZxid, await SaveAsync(world, full, CancellationToken.None));
+        await client.DisposeAsync();
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task The_token_ends_the_wait() => Simulation.RunAsync(1, async simulation =>
     {
         var world = new MemberWorld(simulation);

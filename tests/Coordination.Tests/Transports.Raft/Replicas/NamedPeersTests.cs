@@ -46,6 +46,25 @@ public sealed class NamedPeersTests
     });
 
     [Fact]
+    public Task A_member_whose_peers_name_only_itself_warns_of_a_second_cluster() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        world.Start(1, 1);
+        world.Start(2, 1, 2);
+        await world.AddAsync(2, over: 1);
+        await world.StopAsync(1);
+
+        world.Start(1, 1);
+        await world.PassAsync(1_000);
+
+        Assert.Contains(
+            "would found a second cluster",
+            Assert.Single(world.LogOf(1).Lines, line => line.Id == EventIds.OtherPeers).Text);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task With_fixed_peers_it_is_refused_and_no_member_is_added() => Simulation.RunAsync(1, async simulation =>
     {
         var network = new SimulatedNetwork(simulation);

@@ -13,6 +13,7 @@ internal sealed class MemberChange(Member wanted, Roster roster, IWorkScheduler 
 
     // A replica that has asked to join only before the call may have lost its directory since.
     private readonly long _calledAt = roster.Now;
+    private Guid _seen; // The first incarnation that had the number during the call, and was not leaving.
     private bool _hadAddress;
     private bool _wasDone; // Another call may undo the change before the next tick.
 
@@ -54,6 +55,8 @@ internal sealed class MemberChange(Member wanted, Roster roster, IWorkScheduler 
             return true;
         if (commit < KnownFrom)
             return false;
+        if (!IsLeaving && !_wasDone && _seen != default && !settled.Has(Wanted.Id, _seen))
+            return Fail($"Replica {Wanted.Id} was removed while this call waited for it. Repeat the call to add it.");
         bool isThere = settled.TryFind(Wanted.Id, out Member present);
         Guid applicant = roster.ApplicantOf(Wanted.Id);
         bool needsApplicant = Wanted.Incarnation == default
@@ -86,6 +89,8 @@ internal sealed class MemberChange(Member wanted, Roster roster, IWorkScheduler 
     public void See(Membership settled)
     {
         bool isThere = settled.TryFind(Wanted.Id, out Member present);
+        if (_seen == default && isThere && !present.Roles.HasFlag(MemberRoles.Leaving))
+            _seen = present.Incarnation;
         _hadAddress |= isThere && present.Address == Wanted.Address;
         if (_hadAddress && isThere)
             Wanted = Wanted with { Address = present.Address };

@@ -30,6 +30,32 @@ public sealed class ContraryChangeTests
         await world.StopAllAsync();
     });
 
+    [Theory, InlineData(false), InlineData(true)]
+    public Task A_call_that_waits_for_a_member_fails_if_that_is_removed(bool wasObserver) =>
+        Simulation.SweepAsync(TestScale.Cases(5, quick: 3), async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        world.Network.Cut(world.Leader, 4);
+        world.Start(4, 1, 2, 3, 4);
+        if (wasObserver)
+            await world.AddAsync(4, MemberRoles.Learner, over: 1);
+        Task adding = world.AddAsync(4, over: 1);
+        await world.PassAsync(5_000);
+        Assert.True(world.Replicas[1].Members?.HasJoining);
+        await world.StopAsync(4, isLost: true);
+
+        await world.RemoveAsync(4, over: 2);
+        world.Network.Heal();
+        world.Start(4, 1, 2, 3, 4);
+        await world.PassAsync(10_000);
+
+        Assert.Equal(3, world.Replicas[1].Members?.Members.Length);
+        InvalidOperationException error = await Assert.ThrowsAsync<InvalidOperationException>(() => adding);
+        Assert.StartsWith("Replica 4 was removed while this call waited", error.Message);
+        await world.StopAllAsync();
+    });
+
     [Fact]
     public Task A_leader_with_fixed_peers_removes_nobody_for_another_member() =>
         Simulation.RunAsync(1, async simulation =>

@@ -44,6 +44,11 @@ internal sealed class MemberChange(Member wanted, Roster roster, IWorkScheduler 
             : null;
     }
 
+    /// <summary>Says why a member cannot be changed while another directory asks for its number.</summary>
+    public static string DescribeTaken(byte id) =>
+        $"Replica {id} is a member, and another directory asks for its number. If the member's directory is lost, "
+        + "remove the member first.";
+
     /// <summary>
     /// Completes the change if it is done or impossible. Returns false if the leader must be asked for it.
     /// </summary>
@@ -63,10 +68,7 @@ internal sealed class MemberChange(Member wanted, Roster roster, IWorkScheduler 
             || (present.Roles == MemberRoles.Joining && applicant != default); // It may have lost its directory since.
         Guid asks = needsApplicant ? applicant : Wanted.Incarnation;
         if (!IsLeaving && isThere && asks != default && asks != present.Incarnation)
-        {
-            return Fail($"Replica {Wanted.Id} is a member, and another directory asks for its number. If the member's "
-                + "directory is lost, remove the member first.");
-        }
+            return Fail(DescribeTaken(Wanted.Id));
 
         if (!isThere && !IsLeaving)
             Wanted = Wanted with { Incarnation = roster.ApplicantOf(Wanted.Id, since: _calledAt) };

@@ -10,6 +10,10 @@ internal static class ReconfigPlan
     /// <summary>Returns why the changes cannot all be made, as the end of a sentence; null if they can.</summary>
     public static string? FindFault(Membership members, List<Member> wanted)
     {
+        int most = members.Members.Length
+            + wanted.Count(one => one.Roles != MemberRoles.Leaving && !members.TryFind(one.Id, out _));
+        if (most > Membership.MostMembers)
+            return $"there would be {most} members before any leaves, and there can be {Membership.MostMembers}";
         Member[] untouched = [.. members.Members.ToArray().ExceptBy(wanted.Select(one => one.Id), one => one.Id)];
         bool hasVoter = wanted.Exists(Votes) || untouched.Any(member => members.IsVoter(member.Id));
         int voters = hasVoter ? untouched.Count(MemberChange.CountsAsVoter) + wanted.Count(Votes) : 0;

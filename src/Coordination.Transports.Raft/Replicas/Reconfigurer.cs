@@ -55,6 +55,12 @@ internal sealed class Reconfigurer(MemberCalls calls, Roster roster, Coordinatio
             return (ErrorCode.BadArguments, fault);
         if (wanted.Exists(member => member.Roles != MemberRoles.Leaving && !IsThere(members, member.Id)))
             return (ErrorCode.NewConfigNoQuorum, null);
+        if (wanted.FindIndex(member => IsTaken(members, member)) is >= 0 and int taken)
+        {
+            string obstacle = MemberChange.DescribeTaken(wanted[taken].Id).TrimEnd('.');
+            return (ErrorCode.BadArguments, $"the change cannot be made ({obstacle})");
+        }
+
         using var late = new CancellationTokenSource(patience, time);
         try
         {
@@ -89,6 +95,11 @@ internal sealed class Reconfigurer(MemberCalls calls, Roster roster, Coordinatio
             throw;
         }
     }
+
+    // The change of such a member would fail, and the other changes of its step would go on.
+    private bool IsTaken(Membership members, Member wanted) =>
+        wanted.Roles != MemberRoles.Leaving && members.TryFind(wanted.Id, out Member present)
+        && roster.ApplicantOf(wanted.Id) is var applicant && applicant != default && applicant != present.Incarnation;
 
     // The process of a new member must run before the member can be added.
     private bool IsThere(Membership members, byte id) =>

@@ -53,6 +53,18 @@ public sealed class ReconfigPlanTests
         Assert.NotNull(ReconfigPlan.FindFault(members, [eighth]));
     }
 
+    [Theory, InlineData(Membership.MostMembers - 1, true), InlineData(Membership.MostMembers, false)]
+    public void A_new_member_needs_room_before_another_leaves(int count, bool hasRoom)
+    {
+        var members = new Membership([.. Enumerable.Range(1, count).Select(
+            id => MemberOf(id, id <= 3 ? MemberRoles.Voter : MemberRoles.Learner))]);
+
+        string? fault =
+            ReconfigPlan.FindFault(members, [MemberOf(100, MemberRoles.Learner), MemberOf(4, MemberRoles.Leaving)]);
+
+        Assert.Equal(hasRoom, fault is null);
+    }
+
     [Fact]
     public void The_published_members_sent_back_take_no_vote_from_one_that_still_joins()
     {

@@ -94,12 +94,15 @@ public sealed class ReconfigurationTests
         MemberWorld world = await FoundAsync(simulation);
         await using CoordinationClient client = await ConnectSuperAsync(world);
         await world.StopAsync(3, isLost: true);
-        world.Start(3, 1, 2, 3);
         world.Start(4, 1, 2, 3, 4);
         await world.PassAsync(5_000);
 
         // Replica 3 has a new directory, which shows only when 4 was added.
-        await Assert.ThrowsAsync<OutcomeUnknownException>(() => ReconfigAsync(client, joining: Joining));
+        Task<string> change = ReconfigAsync(client, joining: Joining);
+        while (world.Replicas[1].Members?.Members.Length < 4)
+            await world.PassAsync(1);
+        world.Start(3, 1, 2, 3);
+        await Assert.ThrowsAsync<OutcomeUnknownException>(() => change);
         Assert.Equal([1, 2, 3, 4], world.VotersOf(1));
 
         RequestRejectedException refused =
@@ -143,6 +146,22 @@ public sealed class ReconfigurationTests
         await CheckRefusedAsync(ErrorCode.BadArguments, ReconfigAsync(client, "server.4=moved4:1:1:observer", "3"));
 
         Assert.Equal([1, 2, 3], world.VotersOf(1));
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task Nobody_leaves_if_a_voter_cannot_become_an_observer() => Simulation.RunAsync(8, async simulation =>
+    {
+        MemberWorld world = await FoundAsync(simulation, 5);
+        await world.StopAsync(4, isLost: true);
+        world.Start(4, 1, 2, 3, 4, 5);
+        await world.PassAsync(5_000);
+        await using CoordinationClient client = await ConnectSuperAsync(world);
+
+        await CheckRefusedAsync(ErrorCode.BadArguments, ReconfigAsync(client, "server.4=host4:1:1:observer", "5"));
+
+        await world.PassAsync(2_000);
+        Assert.Equal([1, 2, 3, 4, 5], world.VotersOf(1));
         await world.StopAllAsync();
     });
 

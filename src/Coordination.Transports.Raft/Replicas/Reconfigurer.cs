@@ -70,16 +70,11 @@ internal sealed class Reconfigurer(MemberCalls calls, Roster roster, Coordinatio
                 await time.DelayAsync(Pause, late.Token).ConfigureAwait(false);
             return (ErrorCode.Ok, null);
         }
-        catch (Exception error) when (error is OperationCanceledException or IOException or ObjectDisposedException)
+        catch (Exception error)
+            when (error is OperationCanceledException or IOException or InvalidOperationException)
         {
+            // A refusal would say that nothing happens, but the leader may have a part in its log already.
             return (ErrorCode.ConnectionLoss, null);
-        }
-        catch (InvalidOperationException error)
-        {
-            // If some of the members have changed already, it is no refusal: that would say that nothing has happened.
-            return roster.Settled.Version == members.Version
-                ? (ErrorCode.BadArguments, $"the change cannot be made ({error.Message.TrimEnd('.')})")
-                : (ErrorCode.ConnectionLoss, null);
         }
     }
 

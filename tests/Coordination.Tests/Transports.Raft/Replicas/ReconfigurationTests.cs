@@ -1,8 +1,11 @@
 using System.Text;
+using Coordination.Raft;
 using Coordination.Raft.Members;
+using Coordination.Raft.Messages;
 using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Tests.Tree.Reference.Scripts;
+using Coordination.Transports.Raft.Peers;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -162,6 +165,29 @@ public sealed class ReconfigurationTests
 
         await world.PassAsync(2_000);
         Assert.Equal([1, 2, 3, 4, 5], world.VotersOf(1));
+        await world.StopAllAsync();
+    });
+
+    /// <summary>The new directory of replica 4 shows at about the time of the request, and no change commits.</summary>
+    [Theory, InlineData(0), InlineData(20), InlineData(200)]
+    public Task A_change_that_may_still_be_committed_is_no_refusal(int delayMs) =>
+        Simulation.RunAsync(8, async simulation =>
+    {
+        MemberWorld world = await FoundAsync(simulation, 5);
+        await world.StopAsync(4, isLost: true);
+        await world.PassAsync(5_000);
+        await using CoordinationClient client = await ConnectSuperAsync(world);
+        world.Network.Loses = static (_, message) => message is PeerMessage.Core { Message: AppendRequest append }
+            && append.Entries.ToArray().Any(entry => entry.Kind == EntryKind.Members);
+
+        Task<string> change = ReconfigAsync(client, "server.4=host4:1:1:observer", "5");
+        await world.PassAsync(delayMs);
+        world.Start(4, 1, 2, 3, 4, 5);
+        CoordinationException error = await Assert.ThrowsAnyAsync<CoordinationException>(() => change);
+        world.Network.Loses = static (_, _) => false;
+        await world.PassAsync(5_000);
+
+        Assert.True(error is OutcomeUnknownException || world.VotersOf(1).Length == 5, error.Message);
         await world.StopAllAsync();
     });
 

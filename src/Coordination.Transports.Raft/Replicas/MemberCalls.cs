@@ -65,6 +65,7 @@ internal sealed partial class MemberCalls(RaftReplicaOptions options, Func<bool>
         (null, _) => "The cluster of this replica is not founded yet.",
         (_, MemberRoles.Leaving) =>
             "Too few of the other members are connected and have caught up, or the leader has FixedPeers.",
+        ({ } changes, _) when changes.FindDelay(wanted) is { } delay => delay,
         _ => "The member must run and be reachable, and most members must be connected to a leader without FixedPeers.",
     };
 }

@@ -33,7 +33,8 @@ internal sealed partial class MemberChanges(
     private Exception? _end;
     private Membership _members = roster.Settled;
     private long _term;
-    private int _calmTicks;
+    private volatile int _calmTicks; // Only the leader's count decides. That of a follower explains a wait.
+    private volatile bool _hasLeader;
 
     /// <summary>The members that an empty directory may replace. Only the core's thread uses this.</summary>
     public LostMembers Lost { get; } = new(roster.Self.ReplicaId);
@@ -55,6 +56,26 @@ internal sealed partial class MemberChanges(
         }
 
         await change.Done.Task.ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Returns why a member that has asked to join is not added or does not vote yet, as a sentence; null if this
+    /// replica does not know. Any thread may call this.
+    /// </summary>
+    public string? FindDelay(Member wanted)
+    {
+        if (!_hasLeader)
+            return null;
+        if (roster.Settled.TryFind(wanted.Id, out Member present))
+        {
+            return present.Roles == MemberRoles.Joining && wanted.Roles == MemberRoles.Joining
+                ? "The member is added, and votes when it has caught up. If it gets no data, check that it still runs."
+                : null;
+        }
+
+        return _calmTicks < patience && roster.ApplicantOf(wanted.Id) != default
+            ? $"The leader adds nobody for {patience} ticks after a removal or an election."
+            : null;
     }
 
     /// <summary>Ends all requests, because this replica ends and cannot see their outcome.</summary>
@@ -211,14 +232,15 @@ internal sealed partial class MemberChanges(
         if (HasLostMemberOrLead(core))
             _calmTicks = 0;
         (_members, _term) = (core.Members, core.Term);
+        _hasLeader = core.Leader != 0;
     }
 
-    /// <summary>Whether a member has left since the last tick, or this replica has not led all the time.</summary>
+    /// <summary>Whether a member has left since the last tick, or the same leader has not led all the time.</summary>
     private bool HasLostMemberOrLead(RaftCore core)
     {
         bool hasLost = false;
         foreach (Member member in _members.Members)
             hasLost |= !core.Members.Has(member.Id, member.Incarnation);
-        return hasLost || core.Term != _term || core.Role != RaftRole.Leader;
+        return hasLost || core.Term != _term || core.Leader == 0;
     }
 }

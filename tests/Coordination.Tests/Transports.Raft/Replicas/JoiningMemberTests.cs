@@ -58,6 +58,50 @@ public sealed class JoiningMemberTests
         await world.StopAllAsync();
     });
 
+    [Theory]
+    [InlineData(true, true, true), InlineData(true, false, true), InlineData(false, true, true)]
+    [InlineData(false, false, true), InlineData(true, true, false)]
+    public Task A_call_says_that_it_waits_after_a_removal_or_an_election(bool removes, bool callsLeader, bool runs) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { Tick = TimeSpan.FromMilliseconds(200) };
+        await world.StartThreeAsync();
+        byte called = callsLeader ? world.Leader : (byte)(world.Leader % 3 + 1);
+        if (removes)
+        {
+            await world.PassAsync(15_000);
+            await world.RemoveAsync((byte)((world.Leader + 1) % 3 + 1), over: called);
+        }
+
+        if (runs)
+            world.Start(4, 1, 2, 3, 4);
+        Task adding = world.AddAsync(4, over: called);
+        await world.PassAsync(6_000);
+
+        Assert.Contains(runs ? "adds nobody for 50 ticks" : "must run and be reachable", WarningOf(world, called));
+        if (!runs)
+            world.Start(4, 1, 2, 3, 4);
+        await adding;
+        await world.StopAllAsync();
+    });
+
+    [Fact]
+    public Task A_call_says_that_its_member_has_not_caught_up() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        world.Network.Cut(world.Leader, 4);
+        world.Start(4, 1, 2, 3, 4);
+
+        Task adding = world.AddAsync(4, over: 1);
+        await world.PassAsync(6_000);
+
+        Assert.Contains("votes when it has caught up", WarningOf(world, 1));
+        world.Network.Heal();
+        await adding;
+        await world.StopAllAsync();
+    });
+
     /// <summary>Its request to join is still fresh when its number may be given again.</summary>
     [Fact]
     public Task A_member_that_was_removed_at_once_is_not_added_in_place_of_its_successor() =>
@@ -215,4 +259,7 @@ public sealed class JoiningMemberTests
         Assert.Equal(members.Version + 2, world.Replicas[1].Members?.Version); // Moved, and moved back.
         await world.StopAllAsync();
     });
+
+    private static string WarningOf(MemberWorld world, byte id) =>
+        Assert.Single(world.LogOf(id).Lines, line => line.Id == EventIds.ChangeWaits).Text;
 }

@@ -247,8 +247,8 @@ public sealed class RaftReplica : IAsyncDisposable
     /// <param name="cancellationToken">Stops the waiting. The member may still be added.</param>
     /// <exception cref="ArgumentException">The number is 0, or the address is not <c>host:port</c>.</exception>
     /// <exception cref="InvalidOperationException">
-    /// A member with another directory has the number, more than 7 members would vote, or this replica is no member
-    /// of a cluster or has <see cref="RaftReplicaOptions.FixedPeers"/>.
+    /// A member with another directory has the number, more than 7 members would vote, or the member was removed during
+    /// the call. Or this replica is no member of a cluster or has <see cref="RaftReplicaOptions.FixedPeers"/>.
     /// </exception>
     /// <exception cref="IOException">
     /// This replica failed during the call. The member may or may not be added.

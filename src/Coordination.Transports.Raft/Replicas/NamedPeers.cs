@@ -9,9 +9,6 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </summary>
 internal static class NamedPeers
 {
-    private const string OnlyItself =
-        " (only this one: with an empty directory it would found a second cluster, so name all members in Peers)";
-
     /// <summary>
     /// The founders of a new cluster. With discovery they are the first numbers, without addresses: no answer of the
     /// application chooses a founder, so different answers cannot found different clusters. Each member
@@ -37,7 +34,7 @@ internal static class NamedPeers
             return null;
         string others = string.Join(", ", known);
         if (!isAlone && !options.FixedPeers)
-            return (string.Join(", ", named) + (named.Length == 1 ? OnlyItself : ""), others);
+            return (string.Join(", ", named), others);
         string wrong = isAlone ? "no Peers" : $"the replicas {string.Join(", ", named)}";
         throw new StorageException(StorageFault.Foreign,
             $"{directory.Storage.Locate("")} belongs to a cluster of the replicas {others}, and the options name "

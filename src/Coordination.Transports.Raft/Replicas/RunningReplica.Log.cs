@@ -34,7 +34,8 @@ internal sealed partial class RunningReplica
         [LoggerMessage(
             EventIds.OtherPeers,
             LogLevel.Warning,
-            "The options name the replicas {Named}, but the cluster has {Members}. The cluster's own list is used.")]
+            "The options name the replicas {Named}, but the cluster has {Members}. The cluster's own list is used. "
+            + "Correct Peers: if the named replicas start with empty directories, they found a second cluster.")]
         public static partial void OtherPeers(ILogger logger, string named, string members);
 
         [LoggerMessage(

@@ -59,7 +59,7 @@ public sealed class NamedPeersTests
         await world.PassAsync(1_000);
 
         Assert.Contains(
-            "would found a second cluster",
+            "they found a second cluster",
             Assert.Single(world.LogOf(1).Lines, line => line.Id == EventIds.OtherPeers).Text);
         await world.StopAllAsync();
     });

@@ -58,7 +58,8 @@ public sealed class ReopeningTests
         {
             Assert.Equal([1, 2, 3], world.VotersOf(id));
             Assert.Equal(
-                $"The options name the replicas {id}, 4, but the cluster has 1, 2, 3. The cluster's own list is used.",
+                $"The options name the replicas {id}, 4, but the cluster has 1, 2, 3. The cluster's own list is used. "
+                + "Correct Peers: if the named replicas start with empty directories, they found a second cluster.",
                 Assert.Single(world.LogOf(id).Lines, line => line.Id == OtherPeers).Text);
         }
 

@@ -17,11 +17,14 @@ internal sealed class ApartLogger : ILogger, IThreadPoolWorkItem
     private readonly Queue<Action> _lines = [];
     private bool _isWriting;
 
-    private ApartLogger(ILogger logger, bool isAlways)
+    public ApartLogger(ILogger logger, bool isAlways)
     {
         _logger = logger;
         _isAlways = isAlways;
     }
+
+    /// <summary>Whether a line waits or is being written.</summary>
+    public bool IsWriting => Volatile.Read(ref _isWriting);
 
     private bool IsApart => _isAlways || SharedThread.IsCurrent;
 
@@ -54,15 +57,21 @@ internal sealed class ApartLogger : ILogger, IThreadPoolWorkItem
             return;
         }
 
+        Post(() =>
+        {
+            if (_logger.IsEnabled(logLevel))
+                _logger.Log(logLevel, eventId, state, exception, formatter);
+        });
+    }
+
+    /// <summary>Runs an action after the lines that wait. It is dropped as a line is, if too many wait.</summary>
+    public void Post(Action write)
+    {
         lock (_lines)
         {
             if (_lines.Count == MostWaiting)
                 return;
-            _lines.Enqueue(() =>
-            {
-                if (_logger.IsEnabled(logLevel))
-                    _logger.Log(logLevel, eventId, state, exception, formatter);
-            });
+            _lines.Enqueue(write);
             if (_isWriting)
                 return;
             _isWriting = true;

@@ -47,8 +47,11 @@ internal sealed partial class LeaderCampaign(
         await Farewell.WaitAsync(_campaign, _clock, cancellationToken).ConfigureAwait(false);
         // Another term may have begun at the last moment.
         await _term.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!_term.IsCompleted)
-            Log.WorkGoesOn(_logger, work.Path);
+        if (_term.IsCompleted)
+            return;
+        var log = new NonBlockingLogger(_logger, _clock);
+        Log.WorkGoesOn(log, work.Path);
+        await log.FlushAsync().ConfigureAwait(false);
     }
 
     public void Dispose()

@@ -62,7 +62,9 @@ internal sealed partial class ClientLifetime(
         var closing = new List<Task>();
         for (int i = _started.Count - 1; i >= 0; i--)
         {
-            Log.Closing(_logger, _registrations[i].DisplayName);
+            var log = new NonBlockingLogger(_logger, _started[i].TimeProvider);
+            Log.Closing(log, _registrations[i].DisplayName);
+            await log.FlushAsync().ConfigureAwait(false);
             closing.Add(_started[i].DisposeAsync().AsTask());
         }
 

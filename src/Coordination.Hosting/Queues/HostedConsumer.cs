@@ -16,6 +16,7 @@ internal sealed partial class HostedConsumer(
     : IHostedLifecycleService
 {
     private readonly ILogger _logger = LoopLogger.Of<HostedConsumer>(loggerFactory);
+    private TimeProvider _clock = TimeProvider.System;
     private Task _consuming = Task.CompletedTask;
 
     // Runs before any service of the host starts, so that no service has to stop again if there is no client.
@@ -33,6 +34,7 @@ internal sealed partial class HostedConsumer(
             MostAttempts = work.Options.MostAttempts,
             LoggerFactory = loggerFactory,
         });
+        _clock = client.TimeProvider;
         _consuming = ConsumeAsync(queue, client);
         return Task.CompletedTask;
     }
@@ -42,8 +44,11 @@ internal sealed partial class HostedConsumer(
     {
         stop.Request();
         await _consuming.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!_consuming.IsCompleted)
-            Log.ConsumerGoesOn(_logger, work.Path);
+        if (_consuming.IsCompleted)
+            return;
+        var log = new NonBlockingLogger(_logger, _clock);
+        Log.ConsumerGoesOn(log, work.Path);
+        await log.FlushAsync().ConfigureAwait(false);
     }
 
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;

@@ -190,7 +190,8 @@ public sealed class DistributedQueue
         ArgumentNullException.ThrowIfNull(handle);
         options ??= new ConsumeOptions();
         options.Validate();
-        return new QueueConsumer(this, _client, _options.MostAttempts, options, _logger)
+        var logger = new NonBlockingLogger(_logger, _client.TimeProvider);
+        return new QueueConsumer(this, _client, _options.MostAttempts, options, logger)
             .RunAsync(handle, cancellationToken);
     }
 

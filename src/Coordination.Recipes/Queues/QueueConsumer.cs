@@ -2,21 +2,31 @@ using Coordination.Recipes.Diagnostics;
 using Coordination.Recipes.Internal;
 using Coordination.Recipes.WaitingLine;
 using Coordination.Work;
-using Microsoft.Extensions.Logging;
 
 namespace Coordination.Recipes.Queues;
 
 /// <summary>Takes items from a queue and has them handled, a number of them at a time.</summary>
 internal sealed partial class QueueConsumer(
-    DistributedQueue queue, ICoordinationClient client, int? mostAttempts, ConsumeOptions options, ILogger logger)
+    DistributedQueue queue, ICoordinationClient client, int? mostAttempts, ConsumeOptions options,
+    NonBlockingLogger logger)
 {
     // How long a stopping consumer tries to record that an item is done.
     private static readonly TimeSpan LastWord = TimeSpan.FromSeconds(2);
 
     /// <param name="handle">Does the work.</param>
     /// <param name="stop">Tells the consumer to take no more items, and to finish those in hand.</param>
-    public Task RunAsync(Func<QueueItem, CancellationToken, Task> handle, CancellationToken stop) =>
-        Task.WhenAll(Enumerable.Range(0, options.Concurrency).Select(_ => WorkAsync(handle, stop)));
+    public async Task RunAsync(Func<QueueItem, CancellationToken, Task> handle, CancellationToken stop)
+    {
+        try
+        {
+            await Task.WhenAll(Enumerable.Range(0, options.Concurrency).Select(_ => WorkAsync(handle, stop)))
+                .ConfigureAwait(false);
+        }
+        finally
+        {
+            await logger.FlushAsync().ConfigureAwait(false);
+        }
+    }
 
     private async Task WorkAsync(Func<QueueItem, CancellationToken, Task> handle, CancellationToken stop)
     {

@@ -27,7 +27,7 @@ public sealed partial class TcpBalancer : IAsyncDisposable
     private static readonly TimeSpan SweepInterval = TimeSpan.FromSeconds(1);
 
     private readonly TcpBalancerOptions _options;
-    private readonly ILogger _logger;
+    private readonly NonBlockingLogger _logger;
     private readonly CancellationTokenSource _closing = new(); // Ends the acceptance of clients.
     private readonly CancellationTokenSource _stopping = new(); // Ends everything.
     private readonly Lock _changing = new(); // Held while the servers change.
@@ -49,13 +49,13 @@ public sealed partial class TcpBalancer : IAsyncDisposable
     private TcpBalancer(TcpBalancerOptions options, ILogger logger)
     {
         _options = options;
-        _logger = logger;
+        _logger = new NonBlockingLogger(logger, options.TimeProvider);
         _pool = new ServerPool(options);
         _checks = new ServerChecks(options.Check, options.TimeProvider, Note);
         _view = new NewestValue<BalancerView>(options.TimeProvider);
         _connections = new ConnectionSet(options.TimeProvider);
         _buffers = new RelayBuffers(options.BufferBytes);
-        _dialler = new Dialler(options, logger, _stopping.Token);
+        _dialler = new Dialler(options, _logger, _stopping.Token);
         _listener = Listener.Open(options.EndPoint);
         EndPoint = (IPEndPoint)_listener.LocalEndPoint!; // Not null: it is bound.
     }
@@ -167,6 +167,7 @@ public sealed partial class TcpBalancer : IAsyncDisposable
         _view.End();
         BalancerTelemetry.Remove(this);
         Log.Stopped(_logger, EndPoint);
+        await _logger.FlushAsync().ConfigureAwait(false);
     }
 
     private async ValueTask OpenAsync(ICoordinationClient? client, CancellationToken cancellationToken)

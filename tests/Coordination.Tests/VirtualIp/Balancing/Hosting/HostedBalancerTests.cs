@@ -1,8 +1,11 @@
 using System.Net.Sockets;
 using Coordination.Recipes.VirtualIp.Balancing;
+using Coordination.Tests.Ensemble;
 using Coordination.Tests.Hosting;
+using Coordination.Tests.Transports.Tcp.Server;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace Coordination.Tests.VirtualIp.Balancing.Hosting;
@@ -67,6 +70,28 @@ public sealed class HostedBalancerTests
         }
     }
 
+    [Theory]
+    [InlineData(BalancerEventIds.ServerUp)]
+    [InlineData(BalancerEventIds.Stopped)]
+    public async Task A_host_stops_although_a_line_of_its_balancer_blocks(int line)
+    {
+        using var log = new HeldLogger(line);
+
+        await Task.Run(() => StartAndStopAsync(log), Token).WaitAsync(Token);
+
+        await log.IsHeld.WaitAsync(Token);
+    }
+
+    [Fact]
+    public async Task A_healthy_log_has_the_last_line_of_a_balancer_when_the_host_has_stopped()
+    {
+        using var log = new RecordingLogger();
+
+        await StartAndStopAsync(log);
+
+        Assert.Equal(BalancerEventIds.Stopped, log.Lines.Last().Id);
+    }
+
     [Fact]
     public async Task Options_out_of_range_stop_the_start()
     {
@@ -101,5 +126,19 @@ public sealed class HostedBalancerTests
         Assert.Throws<ArgumentException>(() => services.AddTcpBalancer("web:80", static _ => { }));
         Assert.Throws<ArgumentException>(() => services.AddTcpBalancer("127.0.0.1", static _ => { }));
         Assert.Throws<ArgumentException>(() => services.AddTcpBalancer("::0", static _ => { }));
+    }
+
+    private static async Task StartAndStopAsync(ILoggerFactory log)
+    {
+        using var server = new HeldServer();
+        HostApplicationBuilder builder = Hosts.Builder();
+        builder.Services.AddTcpBalancer(Address, options =>
+        {
+            options.Servers.Add(server.Address);
+            options.LoggerFactory = log;
+        });
+        using IHost host = builder.Build();
+        await host.StartAsync(Token);
+        await host.StopAsync(Token);
     }
 }

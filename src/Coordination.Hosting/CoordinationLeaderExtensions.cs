@@ -106,6 +106,7 @@ public static class CoordinationLeaderExtensions
         var work = new LeaderWork(path, clientKey, options, run);
         services.AddSingleton(work);
         services.TryAddSingleton<WorkStop>();
+        StopAtDisposal.Register(services);
         services.AddSingleton<IHostedService>(provider => new LeaderCampaign(
             provider, work, provider.GetRequiredService<WorkStop>(), provider.GetRequiredService<ILoggerFactory>()));
         return services;

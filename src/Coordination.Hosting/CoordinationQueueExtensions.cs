@@ -44,6 +44,7 @@ public static class CoordinationQueueExtensions
         new QueueOptions { MostAttempts = options.MostAttempts }.Validate();
         var work = new QueueWork(path, options, handle);
         services.TryAddSingleton<WorkStop>();
+        StopAtDisposal.Register(services);
         return services.AddSingleton<IHostedService>(provider => new HostedConsumer(
             provider, work, provider.GetRequiredService<WorkStop>(),
             provider.GetRequiredService<ILoggerFactory>()));

@@ -34,6 +34,7 @@ internal sealed partial class LeaderCampaign(
         var client = services.GetRequiredKeyedService<ICoordinationClient>(work.ClientKey);
         work.Options.LoggerFactory ??= loggerFactory;
         _clock = client.TimeProvider;
+        StopAtDisposal.Add(services, client, StoppingAsync);
         _campaign = RunAsync(client.Election(work.Path, work.Options));
         stop.Token.Register(() => WorkScheduler.For(_clock).PostApart(this)); // The work may have all pool threads.
         return Task.CompletedTask;

@@ -35,6 +35,7 @@ internal sealed partial class HostedConsumer(
             LoggerFactory = loggerFactory,
         });
         _clock = client.TimeProvider;
+        StopAtDisposal.Add(services, client, StoppingAsync);
         _consuming = ConsumeAsync(queue, client);
         return Task.CompletedTask;
     }

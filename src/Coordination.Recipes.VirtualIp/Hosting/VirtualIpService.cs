@@ -30,6 +30,7 @@ internal sealed class VirtualIpService(IServiceProvider services, string address
     {
         _owner?.Begin();
         _told = stop.Token.Register(() => _ = _leaving.Value);
+        stop.Add(StoppingAsync); // Once the owner is leaving, its disposal by the container does not wait.
         return Task.CompletedTask;
     }
 

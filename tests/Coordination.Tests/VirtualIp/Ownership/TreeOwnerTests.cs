@@ -226,6 +226,7 @@ public sealed class TreeOwnerTests
             await process.TimeProvider.DelayAsync(Second / 10);
 
             Assert.False(_first.HasAddresses);
+            Assert.False(stop.StopAllAsync(CancellationToken.None).IsCompleted); // A disposal of the host would wait.
             await service.StoppingAsync(new CancellationToken(canceled: true));
             simulation.Heal(process);
         }).Ended;

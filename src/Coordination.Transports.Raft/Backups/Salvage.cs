@@ -49,12 +49,8 @@ internal static class Salvage
         return DataDirectory.OpenJoined(survivor);
     }
 
-    // Only the mark tells a log that was copied in part from one whose last batch a crash has torn.
-    private static long RequireMark(IStorage survivor) => DurableMark.ReadBatch(survivor)
-        ?? throw new StorageException(StorageFault.Damaged,
-            $"{survivor.Locate(DurableMark.Name)} is missing or too short, so the directory may have been copied in "
-            + "part, and its log may lack answered writes. Copy the whole directory again. If there is no better "
-            + $"copy, accept the loss: create this file with {DurableMark.FileBytes} zero bytes, and salvage again.");
+    private static long RequireMark(IStorage survivor) =>
+        DurableMark.ReadBatch(survivor) ?? throw DurableMark.Missing(survivor, "accept the loss");
 
     private static RecoveredLog ReadLog(DataDirectory directory, long firstNeeded) =>
         LogRecovery.Read(directory, RequireMark(directory.Storage), firstNeeded).ToLog();

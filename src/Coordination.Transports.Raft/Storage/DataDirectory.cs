@@ -74,6 +74,7 @@ internal sealed class DataDirectory : IDisposable
         Storage.CreateDirectory(SnapshotFiles.Directory);
         using (var preparer = new SegmentPreparer(this))
             preparer.StartFirst(identity).Dispose();
+        DurableMark.Create(Storage);
         WriteIdentity(identity);
     }
 

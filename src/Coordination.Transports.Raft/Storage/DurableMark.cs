@@ -27,20 +27,23 @@ internal sealed class DurableMark : IDisposable
     /// <summary>The last batch that was durable when the file was opened; 0 if it is not known.</summary>
     public long Batch { get; }
 
+    /// <summary>Makes the file durable. A directory has it before it joins a cluster, and from then on.</summary>
+    public static void Create(IStorage storage)
+    {
+        using IStorageFile file = storage.Create(Name);
+        file.Write(0, new byte[FileBytes]);
+        file.Sync();
+        storage.SyncDirectory("");
+    }
+
+    /// <exception cref="StorageException">The file is missing or short.</exception>
     public static DurableMark Open(IStorage storage)
     {
         IStorageFile? file = storage.Open(Name);
         try
         {
             if (file is not { Length: >= FileBytes })
-            {
-                file?.Dispose();
-                file = storage.Create(Name);
-                file.Write(0, new byte[FileBytes]);
-                file.Sync();
-                storage.SyncDirectory("");
-            }
-
+                throw Missing(storage, "replace this member. Without a cluster, accept the loss");
             return new DurableMark(file);
         }
         catch
@@ -58,6 +61,14 @@ internal sealed class DurableMark : IDisposable
             return null;
         return new DurableMark(file).Batch;
     }
+
+    /// <summary>Only the mark tells a log that was copied in part from one whose last batch a crash has torn.</summary>
+    /// <param name="storage">The directory.</param>
+    /// <param name="lastResort">What to do without a better copy. It must end in a request to accept the loss.</param>
+    public static StorageException Missing(IStorage storage, string lastResort) => new(StorageFault.Damaged,
+        $"{storage.Locate(Name)} is missing or too short, so the directory may have been copied in part, and its log "
+        + $"may lack answered writes. Copy the whole directory again. If there is no better copy, {lastResort}: create "
+        + $"this file with {FileBytes} zero bytes, and try again.");
 
     /// <summary>Records that a batch is durable, and its end in the segment.</summary>
     public void Write(long batch, long end)

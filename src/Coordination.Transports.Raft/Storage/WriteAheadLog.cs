@@ -62,13 +62,13 @@ internal sealed class WriteAheadLog : IDisposable
     /// <param name="firstNeeded">The content may begin at this entry, because the caller has a snapshot.</param>
     public static WriteAheadLog Open(DataDirectory directory, out RecoveredLog recovered, long firstNeeded = 0)
     {
+        if (!directory.Identity.HasJoined)
+            throw new InvalidOperationException("The replica has not joined a cluster, so it has no log.");
         DurableMark mark = DurableMark.Open(directory.Storage);
         var preparer = new SegmentPreparer(directory);
         WriteAheadLog? log = null;
         try
         {
-            if (!directory.Identity.HasJoined)
-                throw new InvalidOperationException("The replica has not joined a cluster, so it has no log.");
             LogRecovery recovery = LogRecovery.Read(directory, mark.Batch, firstNeeded);
             log = new WriteAheadLog(directory, mark, preparer, recovery);
             log.Resume(recovery);

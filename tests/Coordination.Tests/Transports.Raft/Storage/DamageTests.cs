@@ -74,11 +74,27 @@ public sealed class DamageTests
             Check(disk, expected, copy => copy.Delete(name));
     }
 
+    [Theory, InlineData(null), InlineData(DurableMark.FileBytes - 1)]
+    public void A_copy_that_was_interrupted_before_the_mark_is_refused_and_stays_as_it_is(int? markBytes)
+    {
+        SimulatedDisk disk = Fill(SegmentBytes, writes: 12, entryBytes: 400);
+        disk.Files[Newest(disk)].Bytes.AsSpan(FindLastBatch(disk).Start).Clear();
+        disk.Delete(DurableMark.Name);
+        if (markBytes is { } bytes)
+            disk.Replace(DurableMark.Name, new byte[bytes]);
+
+        for (int start = 0; start < 2; start++)
+            Assert.StartsWith("disk:mark is missing", Assert.Throws<StorageException>(() => Open(disk)).Message);
+
+        disk.Replace(DurableMark.Name, new byte[8192]);
+        Assert.Equal(new LogPosition(12, 1), Open(disk).Last);
+    }
+
     [Fact]
     public void Without_the_mark_the_last_batch_alone_can_be_lost()
     {
         SimulatedDisk disk = Fill(SegmentBytes, writes: 12, entryBytes: 400);
-        disk.Delete("mark");
+        DurableMark.Create(disk);
         RecoveredLog whole = Open(disk.Copy());
         string name = Newest(disk);
 
@@ -90,7 +106,7 @@ public sealed class DamageTests
     public void A_last_batch_that_an_opening_made_durable_cannot_be_lost()
     {
         SimulatedDisk disk = Fill(SegmentBytes, writes: 12, entryBytes: 400);
-        disk.Delete("mark"); // As if the machine had stopped before the mark was on the disk.
+        DurableMark.Create(disk); // As if the machine had stopped before the mark was on the disk.
         Open(disk);
         string name = Newest(disk);
         int last = Array.FindLastIndex(disk.Files[name].Bytes, value => value != 0);
@@ -105,7 +121,7 @@ public sealed class DamageTests
     public void An_unfinished_batch_is_told_and_kept_though_its_beginning_is_missing()
     {
         SimulatedDisk disk = Fill(SegmentBytes, writes: 12, entryBytes: 400);
-        disk.Delete("mark");
+        DurableMark.Create(disk);
         string name = Newest(disk);
         byte[] bytes = disk.Files[name].Bytes;
         int last = FindLastBatch(disk).Start;

@@ -15,7 +15,7 @@ internal static class DamagedLog
     public static void ChangeWithoutMark(ulong seed)
     {
         SimulatedDisk disk = Fill(SegmentBytes, writes: 12, entryBytes: 400);
-        disk.Delete("mark");
+        DurableMark.Create(disk);
         RecoveredLog whole = Open(disk.Copy());
         byte[] bytes = disk.Files[Newest(disk)].Bytes;
         int end = Array.FindLastIndex(bytes, value => value != 0) + 1;

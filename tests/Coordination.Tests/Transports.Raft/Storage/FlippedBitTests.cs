@@ -95,7 +95,7 @@ public sealed class FlippedBitTests
             log.Append(new LogWrite(null, null, new[] { new Entry(2, 1, EntryKind.Command, payload) }));
         }
 
-        disk.Delete(DurableMark.Name);
+        DurableMark.Create(disk);
         (int start, int end) = FindLastBatch(disk);
         return (disk, start, end);
     }

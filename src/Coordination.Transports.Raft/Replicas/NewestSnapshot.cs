@@ -32,6 +32,19 @@ internal sealed class NewestSnapshot
         directory.Snapshots.List() is [var position, ..] ? new(directory, position, policy, isAlone) : null;
 
     /// <summary>
+    /// For a replica without a cluster. It applies only stored entries, so a snapshot that is ahead proves a loss.
+    /// </summary>
+    public static void RefuseAhead(SnapshotFiles files, RecoveredLog log)
+    {
+        if (files.List() is [var newest, ..] && newest.Index > log.Last.Index)
+        {
+            throw new StorageException(StorageFault.Damaged,
+                $"{files.Locate(newest)} has writes that the log lacks, so the directory may have been copied while "
+                + "its replica ran. Copy it after a stop, or salvage it. To accept the loss, move this file away.");
+        }
+    }
+
+    /// <summary>
     /// Opens the log. Much of it may lie before the tree. Those entries are kept only if no tree can be used.
     /// </summary>
     public WriteAheadLog OpenLog(out RecoveredLog recovered)

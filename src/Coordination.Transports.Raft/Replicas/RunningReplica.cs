@@ -254,7 +254,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         RaftCore core = FirstCore.Create(_options, _directory.Identity, restored, recovered, _random);
         _options.Observer?.OnStarted(core);
         _exchanges.Begin(restored.Header.Position.Index);
-        CompareWithOptions(core.Members, isNew: told is not null);
+        CheckDirectory(core.Members, recovered, isNew: told is not null);
         var levels = new FeatureLevels(_options.Replica, _options.FeatureLevel);
         levels.Follow(core);
         Ensemble.Install(restored.Tree);
@@ -324,12 +324,14 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         Log.SnapshotLeftOut(_logger, fault);
     }
 
-    private void CompareWithOptions(Membership members, bool isNew)
+    private void CheckDirectory(Membership members, RecoveredLog recovered, bool isNew)
     {
         if (NamedPeers.Compare(_options, _directory, members) is { } others)
             Log.OtherPeers(_logger, others.Named, others.Members);
         if (_options.FindPeers is not null && members.Members.Length == 1 && !isNew)
             Log.OnlyMember(_logger, _options.Replica);
+        if (IsAlone)
+            NewestSnapshot.RefuseAhead(_directory.Snapshots, recovered);
     }
 
     private void BeginParts(ReplicaParts parts)

@@ -92,8 +92,10 @@ internal sealed class SnapshotFiles(IStorage storage)
         LeaveOut([.. newer.Select(position => Try(position, tryLoad)).OfType<Failure>()], leftOut);
 
     /// <summary>Returns a sentence with the file of a snapshot and its fault.</summary>
-    public string Describe(LogPosition position, string fault) =>
-        $"{storage.Locate(NameOf(position))} is damaged: {fault}";
+    public string Describe(LogPosition position, string fault) => $"{Locate(position)} is damaged: {fault}";
+
+    /// <summary>Returns the path of a snapshot, for a message.</summary>
+    public string Locate(LogPosition position) => storage.Locate(NameOf(position));
 
     /// <summary>
     /// Removes a snapshot from the list until this process ends or writes it again. The file stays, because a disk that

@@ -67,6 +67,32 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_copy_whose_snapshot_is_ahead_of_its_log_is_refused_and_can_be_salvaged()
+    {
+        string[] names = [.. Directory.GetFiles(Sound, "*", SearchOption.AllDirectories)
+            .Select(file => Path.GetRelativePath(Sound, file))];
+        string copy = Copy(names, Path.Combine(_root, "copy"));
+        var options = new RaftReplicaOptions { Directory = Sound, Snapshots = new SnapshotPolicy(Entries: 20) };
+        string[] earlier = SnapshotsOf(Sound);
+        await using (RaftReplica replica = RaftReplica.Start(options))
+        await using (CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport))
+        {
+            for (int i = 0; SnapshotsOf(Sound).Intersect(earlier).Any(); i++)
+                await client.CreateAsync($"/later-{i}");
+        }
+
+        string newest = Path.GetRelativePath(Sound, SnapshotsOf(Sound).Order(StringComparer.Ordinal).Last());
+        Copy([newest], copy);
+
+        IOException refused = Assert.ThrowsAny<IOException>(() => RaftReplica.Start(new() { Directory = copy }));
+
+        Assert.StartsWith($"{Path.Combine(copy, newest)} has writes", refused.Message, StringComparison.Ordinal);
+        RaftReplica.SalvageReplicas(Path.Combine(_root, "salvaged"), copy);
+        await using RaftReplica salvaged = RaftReplica.Start(new() { Directory = Path.Combine(_root, "salvaged") });
+        Assert.True(salvaged.Ensemble.ZnodeCount > _znodes);
+    }
+
+    [Fact]
     public async Task After_a_change_of_any_file_a_start_names_it_or_has_all_znodes()
     {
         TestScale.SkipIfQuick();

@@ -209,8 +209,10 @@ internal sealed class SimulatedNetwork(Simulation simulation)
 
         public void Renew(ReplicaIdentity stranger)
         {
-            if (network.Find(stranger) is { } to && _links.Remove(to, out Link? link))
-                link.IsBroken = true;
+            if (network.Find(stranger) is not { } to || !_links.Remove(to, out Link? link))
+                return;
+            link.IsBroken = true;
+            ShowClose(to);
         }
 
         /// <summary>Ends the connections to a replica, and returns their receivers.</summary>

@@ -118,7 +118,11 @@ internal sealed class PeerInbox(
                 Message: AppendRequest or Heartbeat or CommitNotice or TakeOver or VoteRequest
             })
             Take(from.ReplicaId, message);
-        if (message is PeerMessage.Core { Message: VoteRequest } or PeerMessage.Ping)
+        if (message is not (PeerMessage.Core { Message: VoteRequest } or PeerMessage.Ping))
+            return;
+        if (parts.Receiver.Incoming?.Sender == from.ReplicaId)
+            parts.Peers.Answer(from, Members()); // A new connection would interrupt its snapshot.
+        else
             parts.Links.Answer(from, Members(), parts.Peers);
     }
 

@@ -15,7 +15,7 @@ internal sealed class SilentLinks
     /// <summary>30 s by default. On a slow link, a question may wait that long behind a part of a snapshot.</summary>
     private const int MostTicks = 600;
 
-    /// <summary>30 s at most: a replica that is no member asks ten times a second or more.</summary>
+    /// <summary>A new replica asks ten times a second, and a removed one with each tick.</summary>
     public const int MostVainQuestions = 300;
 
     private readonly int[] _questions = new int[byte.MaxValue + 1];

@@ -22,6 +22,7 @@ public sealed class LongTransferTests
 
         await CheckServedAsync(world);
         Assert.Equal(leader, world.Leader);
+        Assert.DoesNotContain(world.LogOf(leader).Lines, line => line.Id == EventIds.SendingStopped);
         await world.StopAllAsync();
     });
 

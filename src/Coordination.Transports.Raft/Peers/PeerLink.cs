@@ -297,7 +297,8 @@ internal sealed class PeerLink(
     private void OnClosed()
     {
         HangUp();
-        _brief.OnClosed();
+        if (!links.HasRival)
+            _brief.OnClosed();
         if (_brief.AreRefusals)
             Complain(_address, "it closes each connection after the handshake, see its log", isRefused: true);
     }

@@ -43,6 +43,12 @@ internal sealed record PeerLinks(
     /// <summary>Called with a replica without a cluster, and the address at which a link has reached it.</summary>
     public Action<ReplicaIdentity, string>? Reached { get; init; }
 
+    /// <summary>
+    /// Whether another link may dial the same replica. The replica then closes this link's connection, and refuses
+    /// nothing by that.
+    /// </summary>
+    public bool HasRival { get; init; }
+
     /// <summary>The reason why a connection was closed, for the log.</summary>
     public string Describe(Exception error)
     {

@@ -252,7 +252,8 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         if (_strangers.Remove(stranger.ReplicaId, out var earlier))
             End(earlier.Link);
         // Not null after the start.
-        PeerLinks unheard = _links! with { Receiver = new PeerSwitch(), IsStranger = static _ => false };
+        PeerLinks unheard =
+            _links! with { Receiver = new PeerSwitch(), IsStranger = static _ => false, HasRival = true };
         _strangers.Add(
             stranger.ReplicaId, (stranger.Incarnation, NewLink(stranger.ReplicaId, [seen.Address], seen, unheard)));
     }

@@ -1,20 +1,23 @@
 using Coordination.Raft.Members;
+using Coordination.Tests.Ensemble;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Storage;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.Transports.Raft.Peers;
 
 /// <summary>Another replica with the number of member 2 dials member 1.</summary>
-public sealed class NamesakeTests
+public sealed class NamesakeTests : IDisposable
 {
     private static readonly PeerMessage Ping = new PeerMessage.Ping(1, 0, 1, true);
 
     private readonly FakeTimeProvider _time = new();
     private readonly RaftPeer[] _members = LoopbackMembers.Make(2);
     private readonly RecordingReceiver _atFirst = new();
+    private readonly RecordingLogger _log = new();
+
+    public void Dispose() => _log.Dispose();
 
     [Theory, InlineData(true), InlineData(false)]
     public async Task It_does_not_get_the_messages_for_the_member_while_that_is_down(bool hasItsAddress)
@@ -91,6 +94,26 @@ public sealed class NamesakeTests
         Assert.True(heard.First.IsCompleted);
     }
 
+    /// <summary>Each attempt to reach the member ends the connection that carries the answers.</summary>
+    [Fact]
+    public async Task At_the_address_of_the_member_it_is_not_said_to_refuse_connections()
+    {
+        await using TcpPeers first = StartFirst();
+        await using TcpPeers successor = Start(_members, 2, new RecordingReceiver());
+        successor.Send(1, Ping);
+        await _atFirst.NextMessageAsync();
+
+        for (int attempt = 0; attempt < 30; attempt++)
+        {
+            first.Answer(_atFirst.Sender, Ping);
+            first.Send(2, Ping);
+            await _atFirst.NextLossAsync();
+            _time.Advance(TimeSpan.FromMilliseconds(100));
+        }
+
+        Assert.DoesNotContain(_log.Lines, line => line.Text.Contains("closes each", StringComparison.Ordinal));
+    }
+
     /// <summary>It has replaced the member while the first was away, and leads.</summary>
     [Fact]
     public async Task With_a_cluster_it_gets_messages_and_answers_over_one_connection()
@@ -131,7 +154,7 @@ public sealed class NamesakeTests
     private TcpPeers Start(RaftPeer[] members, byte id, IPeerReceiver receiver, Guid cluster = default)
     {
         var options = new RaftReplicaOptions { Replica = id, Peers = members, TimeProvider = _time };
-        var peers = new TcpPeers(options, NullLogger.Instance) { Patience = TimeSpan.FromMinutes(1) };
+        var peers = new TcpPeers(options, _log) { Patience = TimeSpan.FromMinutes(1) };
         var identity = new ReplicaIdentity(id, Guid.NewGuid(), cluster);
         peers.Start(receiver, () => identity);
         return peers;

@@ -79,14 +79,11 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
         1,
         MostUnconfirmedParts);
 
-    /// <summary>
-    /// Returns a transfer that continues this one, and takes over its file. It does not begin with the last part, as
-    /// the answer to that one may take minutes.
-    /// </summary>
+    /// <summary>Returns a transfer that continues this one, and takes over its file.</summary>
     public OutgoingSnapshot Resume(long presentTerm, int mostPartBytes) => new(presentTerm, position, file, time)
     {
         PartBytes = Math.Min(PartBytes, mostPartBytes),
-        FirstOffset = Math.Clamp(Bytes - PartBytes - 1, 0, ConfirmedBytes),
+        FirstOffset = ConfirmedBytes,
         VainAttempts = VainAttempts + 1,
     };
 

@@ -71,8 +71,9 @@ public sealed class LostSnapshotMessageTests
     });
 
     /// <summary>A check takes no virtual time. So the last part waits, and the notices are those of a check.</summary>
-    [Theory, InlineData(50), InlineData(1_000)]
-    public Task A_long_check_is_not_taken_for_a_loss(int tickMs) => Simulation.RunAsync(1, async simulation =>
+    [Theory, InlineData(50, false), InlineData(50, true), InlineData(1_000, false)]
+    public Task A_long_check_is_not_taken_for_a_loss(int tickMs, bool pauses) =>
+        Simulation.RunAsync(1, async simulation =>
     {
         (MemberWorld world, byte away) = await SnapshotTransferTests.FillAsync(simulation, tickMs: tickMs);
         byte leader = world.Leader;
@@ -87,12 +88,16 @@ public sealed class LostSnapshotMessageTests
         };
 
         world.Start(away, 1, 2, 3);
-        await world.PassAsync(45_000);
+        await world.PassAsync(10_000);
+        world.Network.Loses = (_, message) => pauses && message is PeerMessage.SnapshotNotice;
+        await world.PassAsync(4_000);
+        world.Network.Loses = static (_, _) => false;
+        await world.PassAsync(31_000);
         Assert.False(world.HasGotSnapshot(away));
         await world.PassAsync(15_000);
 
         Assert.True(world.HasGotSnapshot(away));
-        Assert.DoesNotContain(world.LogOf(leader).Lines, line => line.Id == EventIds.SendingStopped);
+        Assert.Equal(pauses ? 2 : 1, world.LogOf(leader).Lines.Count(line => line.Id == EventIds.SendsSnapshot));
         receipt.Delay = TimeSpan.Zero;
         await world.StopAllAsync();
     });

@@ -56,9 +56,9 @@ internal sealed partial class MemberCalls(RaftReplicaOptions options, Func<bool>
         await _changes.WantAsync(wanted, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>Logs what may stand in the way of a change.</summary>
-    public void Warn(Member wanted, TimeSpan waited) =>
-        Log.ChangeWaits(logger, wanted.Id, Math.Round(waited.TotalSeconds, 1), ObstacleOf(wanted));
+    /// <summary>Logs the obstacle of a change. Without one, it logs what may stand in the way.</summary>
+    public void Warn(Member wanted, TimeSpan waited, string? obstacle = null) =>
+        Log.ChangeWaits(logger, wanted.Id, Math.Round(waited.TotalSeconds, 1), obstacle ?? ObstacleOf(wanted));
 
     private string ObstacleOf(Member wanted) => (_changes, wanted.Roles) switch
     {

@@ -80,6 +80,7 @@ internal sealed class Reconfigurer(MemberCalls calls, Roster roster, Coordinatio
 
     private async Task MakeAsync(Member member, TimeSpan patience, CancellationToken late)
     {
+        long begun = time.GetTimestamp();
         try
         {
             await calls.ChangeAsync(member, late).ConfigureAwait(false);
@@ -87,6 +88,11 @@ internal sealed class Reconfigurer(MemberCalls calls, Roster roster, Coordinatio
         catch (OperationCanceledException) when (patience <= LongWaits.Patience)
         {
             calls.Warn(member, patience); // The call has ended before its own warning. The client learns no reason.
+            throw;
+        }
+        catch (InvalidOperationException error) when (error is not ObjectDisposedException)
+        {
+            calls.Warn(member, time.GetElapsedTime(begun), $"It has failed: {error.Message}");
             throw;
         }
     }

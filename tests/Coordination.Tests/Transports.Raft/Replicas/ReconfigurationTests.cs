@@ -107,6 +107,7 @@ public sealed class ReconfigurationTests
         world.Start(3, 1, 2, 3);
         await Assert.ThrowsAsync<OutcomeUnknownException>(() => change);
         Assert.Equal([1, 2, 3, 4], world.VotersOf(1));
+        Assert.Contains(world.LogOf(1).Lines, line => line.Text.Contains("It has failed: Replica 3 is a member"));
 
         RequestRejectedException refused =
             await Assert.ThrowsAsync<RequestRejectedException>(() => ReconfigAsync(client, joining: Joining));

@@ -120,7 +120,7 @@ internal sealed class PeerInbox(
             Take(from.ReplicaId, message);
         if (message is not (PeerMessage.Core { Message: VoteRequest } or PeerMessage.Ping))
             return;
-        if (parts.Receiver.Incoming?.Sender == from.ReplicaId)
+        if (parts.Receiver.GetsPartsOf(from.ReplicaId))
             parts.Peers.Answer(from, Members()); // A new connection would interrupt its snapshot.
         else
             parts.Links.Answer(from, Members(), parts.Peers);

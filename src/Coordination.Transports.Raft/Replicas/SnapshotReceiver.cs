@@ -42,6 +42,10 @@ internal sealed partial class SnapshotReceiver(
     public bool IsOverdue =>
         _incoming is { } incoming && time.GetElapsedTime(incoming.LastPartAt) > InterruptedSnapshots.Patience;
 
+    /// <summary>Whether a transfer from a replica goes on. Any thread may ask.</summary>
+    public bool GetsPartsOf(byte sender) =>
+        _incoming is { } incoming && incoming.Sender == sender && !incoming.HasStalled(time);
+
     /// <summary>
     /// Returns a snapshot that was loaded to check it, and forgets it. Returns null if the last one has another
     /// position, or was taken already. Any thread may call this.

@@ -27,6 +27,24 @@ public sealed class LongTransferTests
     });
 
     [Fact]
+    public Task It_is_continued_if_the_answers_to_such_a_leader_are_swallowed() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await StartWithoutThirdAsync(simulation);
+        await LetLeadAsync(world, 6);
+        await FillAsync(world, megabytes: 8);
+        ReturnWithSlowDisk(simulation, world);
+        await world.PassAsync(4_000);
+
+        world.Network.Swallow(3, 6);
+        await world.PassAsync(30_000);
+
+        Assert.Equal("follower", world.Replicas[3].Ensemble.Mode);
+        Assert.Single(world.LogOf(3).Lines, line => line.Id == EventIds.ReceivesSnapshot);
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task It_ends_if_the_leader_has_no_majority_without_it() => Simulation.RunAsync(1, async simulation =>
     {
         MemberWorld world = await StartWithoutThirdAsync(simulation);

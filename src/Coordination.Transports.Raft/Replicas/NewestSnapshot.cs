@@ -32,7 +32,7 @@ internal sealed class NewestSnapshot
         directory.Snapshots.List() is [var position, ..] ? new(directory, position, policy, isAlone) : null;
 
     /// <summary>
-    /// For a replica without a cluster. It applies only stored entries, so a snapshot that is ahead proves a loss.
+    /// For the only member of a cluster. It applies only stored entries, so a snapshot that is ahead proves a loss.
     /// </summary>
     public static void RefuseAhead(SnapshotFiles files, RecoveredLog log)
     {

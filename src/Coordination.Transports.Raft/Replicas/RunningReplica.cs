@@ -330,7 +330,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
             Log.OtherPeers(_logger, others.Named, others.Members);
         if (_options.FindPeers is not null && members.Members.Length == 1 && !isNew)
             Log.OnlyMember(_logger, _options.Replica);
-        if (IsAlone)
+        if (members.Members.Length == 1 && members.Has(_options.Replica, _directory.Identity.Incarnation))
             NewestSnapshot.RefuseAhead(_directory.Snapshots, recovered);
     }
 

@@ -66,8 +66,8 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
         Assert.Equal(_znodes, replica.Ensemble.ZnodeCount);
     }
 
-    [Fact]
-    public async Task A_copy_whose_snapshot_is_ahead_of_its_log_is_refused_and_can_be_salvaged()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task A_copy_whose_snapshot_is_ahead_of_its_log_is_refused_and_can_be_salvaged(bool namesItself)
     {
         string[] names = [.. Directory.GetFiles(Sound, "*", SearchOption.AllDirectories)
             .Select(file => Path.GetRelativePath(Sound, file))];
@@ -83,8 +83,9 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
 
         string newest = Path.GetRelativePath(Sound, SnapshotsOf(Sound).Order(StringComparer.Ordinal).Last());
         Copy([newest], copy);
+        var ofCopy = new RaftReplicaOptions { Directory = copy, Peers = namesItself ? LoopbackMembers.Make(1) : [] };
 
-        IOException refused = Assert.ThrowsAny<IOException>(() => RaftReplica.Start(new() { Directory = copy }));
+        IOException refused = Assert.ThrowsAny<IOException>(() => RaftReplica.Start(ofCopy));
 
         Assert.StartsWith($"{Path.Combine(copy, newest)} has writes", refused.Message, StringComparison.Ordinal);
         RaftReplica.SalvageReplicas(Path.Combine(_root, "salvaged"), copy);

@@ -122,10 +122,11 @@ internal sealed class RaftCore
     }
 
     /// <summary>
-    /// Whether this member leads and sends new entries to another member without waiting for answers. If not, it probes
-    /// the member or sends it a snapshot. Any thread may call this.
+    /// Whether this member leads, and another one has stored an entry and gets new ones without being probed or sent a
+    /// snapshot. Any thread may call this.
     /// </summary>
-    public bool IsFollowedBy(byte member) => _state.Leading?.Find(member) is { State: ProgressState.Replicate };
+    public bool IsFollowedBy(byte member, long index) =>
+        _state.Leading?.Find(member) is { State: ProgressState.Replicate } peer && peer.Match >= index;
 
     /// <summary>The complete state, for tests.</summary>
     internal CoreState State => _state;

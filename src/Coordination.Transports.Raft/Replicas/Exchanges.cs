@@ -55,6 +55,8 @@ internal sealed class Exchanges(
     private int _ticks = TicksBetweenFollowers - 1; // So the links are connected before the replica serves.
     private long _seen;
     private long _leastApplied;
+    private long _due; // An index that was committed one or two patiences ago. A synced follower has stored it.
+    private (long At, long Index) _nextDue;
     private long? _missed; // The commit index of the first proof since the replica has stopped serving.
     private long _nextYield;
     private long _servesUntil; // 0 before the first proof.
@@ -77,6 +79,8 @@ internal sealed class Exchanges(
         _history.Enqueue((now, _seen));
         while (now - _history.Peek().At > LongestLag * _patience)
             _leastApplied = Math.Max(_leastApplied, _history.Dequeue().Seen);
+        if (now - _nextDue.At >= _patience)
+            (_due, _nextDue) = (_nextDue.Index, (now, core.Commit));
         _isEnsembleBusy = false;
         Settle();
         if (IsLongUnproven && !PlantedBugs.IsOn(PlantedBugs.ServesUnproven))
@@ -128,8 +132,8 @@ internal sealed class Exchanges(
     }
 
     /// <summary>
-    /// The values of a leader for <c>mntr</c>: the number of connected members, the voters among them that get new
-    /// entries at once, the members without a vote, and the pending syncs.
+    /// The values of a leader for <c>mntr</c>: the number of connected members, the voters among them that store new
+    /// entries in time, the members without a vote, and the pending syncs.
     /// </summary>
     /// <param name="core">The core of the leader.</param>
     /// <param name="pendingSyncs">The number of syncs that wait for an answer.</param>
@@ -145,7 +149,7 @@ internal sealed class Exchanges(
                 continue;
             learners++;
             observers += core.Members.IsVoter(member.Id) ? 0 : 1;
-            if (core.Members.IsVoter(member.Id) && core.IsFollowedBy(member.Id))
+            if (core.Members.IsVoter(member.Id) && core.IsFollowedBy(member.Id, Volatile.Read(ref _due)))
                 synced++;
         }
 

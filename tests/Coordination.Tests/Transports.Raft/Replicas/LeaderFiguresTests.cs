@@ -1,4 +1,6 @@
+using Coordination.Raft.Messages;
 using Coordination.Testing;
+using Coordination.Transports.Raft.Peers;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
@@ -23,6 +25,26 @@ public sealed class LeaderFiguresTests
         await world.StopAsync(followers[0]);
         await world.PassAsync(5_000);
         Assert.Equal(["learners 1", "synced_followers 1", "synced_observers 0"], FollowersOf(world, leader));
+        await world.StopAllAsync();
+    });
+
+    /// <summary>A follower whose disk hangs still answers heartbeats.</summary>
+    [Fact]
+    public Task A_follower_that_stores_nothing_is_not_synced() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await world.PassAsync(1_000);
+        (byte leader, byte stuck) = (world.Leader, (byte)((world.Leader % 3) + 1));
+        world.Network.Loses = (to, message) => to == stuck && message is PeerMessage.Core { Message: AppendRequest };
+
+        await world.WriteAsync(1);
+        await world.PassAsync(2_100);
+        Assert.Equal(["learners 2", "synced_followers 1", "synced_observers 0"], FollowersOf(world, leader));
+
+        world.Network.Loses = static (_, _) => false;
+        await world.PassAsync(500);
+        Assert.Equal(["learners 2", "synced_followers 2", "synced_observers 0"], FollowersOf(world, leader));
         await world.StopAllAsync();
     });
 

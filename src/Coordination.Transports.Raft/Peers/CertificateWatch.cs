@@ -66,8 +66,7 @@ internal sealed class CertificateWatch : IDisposable
     private string? FindExpiry(X509Certificate2 own, X509Certificate2Collection trusted) =>
         FindExpiry(own, "its certificate")
         ?? FindExpiry(trusted.OrderBy(authority => authority.NotAfter).Last(), "its newest authority")
-        ?? trusted.Where(authority => authority.Subject == own.Issuer).OrderBy(issuer => issuer.NotAfter).TakeLast(1)
-            .Concat(CertificateChains.AuthoritiesOf(own))
+        ?? OwnChain.AuthoritiesOf(own, trusted).Concat(CertificateChains.AuthoritiesOf(own))
             .Select(authority => FindExpiry(authority, $"the authority {authority.Subject} in its chain"))
             .FirstOrDefault(fault => fault is not null);
 

@@ -18,13 +18,33 @@ internal static class OwnChain
     public static string? FindFault(X509Certificate2 own, X509Certificate2Collection trusted) =>
         FindFault(own, trusted, ForServers, "servers") ?? FindFault(own, trusted, ForClients, "clients");
 
+    /// <summary>
+    /// Returns the authorities on which a certificate depends. If one was renewed with the same key, the newest counts.
+    /// </summary>
+    public static X509Certificate2[] AuthoritiesOf(X509Certificate2 own, X509Certificate2Collection trusted)
+    {
+        using X509Chain chain = MakeChain(own, trusted);
+        chain.Build(own);
+        return [.. chain.ChainElements.Skip(1).Select(element => NewestOf(element.Certificate))];
+
+        X509Certificate2 NewestOf(X509Certificate2 used) => trusted
+            .Where(other => other.Subject == used.Subject && other.GetPublicKey().SequenceEqual(used.GetPublicKey()))
+            .Append(used).OrderBy(same => same.NotAfter).Last();
+    }
+
+    private static X509Chain MakeChain(X509Certificate2 own, X509Certificate2Collection trusted)
+    {
+        var chain = new X509Chain { ChainPolicy = TlsHandshake.PolicyFor(() => trusted) };
+        chain.ChainPolicy.ExtraStore.AddRange(CertificateChains.AuthoritiesOf(own));
+        chain.ChainPolicy.VerificationFlags = X509VerificationFlags.IgnoreNotTimeValid;
+        return chain;
+    }
+
     private static string? FindFault(
         X509Certificate2 own, X509Certificate2Collection trusted, string usage, string users)
     {
-        using var chain = new X509Chain { ChainPolicy = TlsHandshake.PolicyFor(() => trusted) };
-        chain.ChainPolicy.ExtraStore.AddRange(CertificateChains.AuthoritiesOf(own));
+        using X509Chain chain = MakeChain(own, trusted);
         chain.ChainPolicy.ApplicationPolicy.Add(new Oid(usage));
-        chain.ChainPolicy.VerificationFlags = X509VerificationFlags.IgnoreNotTimeValid;
         if (chain.Build(own))
             return null;
 

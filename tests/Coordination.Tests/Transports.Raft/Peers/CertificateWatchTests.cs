@@ -57,6 +57,26 @@ public sealed class CertificateWatchTests
     });
 
     [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public Task A_root_that_ends_is_a_warning_until_it_is_renewed_with_its_key(bool isRenewed, bool warns) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        TimeProvider time = simulation.TimeProvider;
+        using X509Certificate2 root = Make(time, "CN=Root", hours: 5), between = Make(time, "CN=Between", root);
+        using X509Certificate2 own = Make(time, "CN=Member", between);
+        using X509Certificate2 next = Make(time, "CN=Root", keyOf: isRenewed ? root : null);
+        var tls = new PeerTlsOptions { Certificate = () => own, Authorities = () => [root, between, next] };
+        var log = new RecordingLogger();
+        using var watch = new CertificateWatch(1, tls, time, log);
+
+        await time.DelayAsync(TimeSpan.FromHours(4.7));
+
+        Assert.Equal(warns ? 1 : 0, log.Lines.Count);
+        Assert.All(log.Lines, line => Assert.Contains("CN=Root in its chain", line.Text, StringComparison.Ordinal));
+    });
+
+    [Theory]
     [InlineData("CN=Root", "1.3.6.1.5.5.7.3.1", "its certificate is not valid for clients")]
     [InlineData("CN=Root", "1.3.6.1.5.5.7.3.2", "its certificate is not valid for servers")]
     [InlineData("CN=Between", null, "do not accept its certificate from CN=Between (PartialChain)")]
@@ -103,12 +123,20 @@ public sealed class CertificateWatchTests
 
     /// <summary>Without an issuer it is self-signed. It may be valid for longer than its issuer.</summary>
     private static X509Certificate2 Make(
-        TimeProvider time, string subject, X509Certificate2? issuer = null, int hours = 100, string? usage = null)
+        TimeProvider time, string subject, X509Certificate2? issuer = null, int hours = 100, string? usage = null,
+        X509Certificate2? keyOf = null)
     {
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using ECDsa key = keyOf?.GetECDsaPrivateKey() ?? ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using ECDsa? issuerKey = issuer?.GetECDsaPrivateKey();
         var request = new CertificateRequest(subject, key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(subject != "CN=Member", false, 0, true));
+        request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, false));
+        if (issuer is not null)
+        {
+            request.CertificateExtensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromCertificate(
+                issuer, includeKeyIdentifier: true, includeIssuerAndSerial: false));
+        }
+
         if (usage is not null)
             request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(usage)], false));
         using X509Certificate2 issued = request.Create(

@@ -22,7 +22,9 @@ internal sealed record AuthorityFile(Func<X509Certificate2Collection> Read, bool
         try
         {
             var authorities = new X509Certificate2Collection();
-            authorities.ImportFromPem(text);
+
+            // As ReadAuthorities does: files that were joined may lack the line break between two blocks.
+            authorities.ImportFromPem(text.Replace("-----BEGIN ", "\n-----BEGIN ", StringComparison.Ordinal));
             return authorities;
         }
         catch (CryptographicException)

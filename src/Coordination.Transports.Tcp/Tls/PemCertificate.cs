@@ -76,7 +76,7 @@ public sealed partial class PemCertificate
     public static X509Certificate2Collection ReadAuthorities(string file)
     {
         var authorities = new X509Certificate2Collection();
-        authorities.ImportFromPemFile(file);
+        authorities.ImportFromPem(Separate(File.ReadAllText(file)));
         return authorities;
     }
 
@@ -141,6 +141,10 @@ public sealed partial class PemCertificate
     private static string TextOf(FileStream file)
     {
         using var reader = new StreamReader(file, leaveOpen: true);
-        return reader.ReadToEnd();
+        return Separate(reader.ReadToEnd());
     }
+
+    // Files that were joined may have a byte order mark between two blocks, or no line break. .NET skips such blocks.
+    private static string Separate(string text) =>
+        text.Replace("-----BEGIN ", "\n-----BEGIN ", StringComparison.Ordinal);
 }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Coordination.Samples.Server;
 using Coordination.Tests.Ensemble;
 using Coordination.Transports.Tcp.Tls;
 
@@ -67,6 +68,19 @@ public sealed class PemCertificateTests : IDisposable
         Assert.Equal("CN=old", pem.Current.Subject);
         Assert.Equal(4120, Assert.Single(_log.Lines).Id);
         Assert.Throws<CryptographicException>(() => new PemCertificate(At("old/tls.crt"), At("old/tls.key")));
+    }
+
+    [Theory, InlineData(""), InlineData("\n\uFEFF"), InlineData("\r\n")]
+    public void All_blocks_of_joined_files_are_read(string between)
+    {
+        Issue("old", year: 2020);
+        Issue("new", year: 2021);
+        string[] parts = ["old/tls.crt", "old/tls.key", "new/tls.crt"];
+        File.WriteAllText(At("joined"), string.Join(between, parts.Select(part => File.ReadAllText(At(part)).Trim())));
+
+        Assert.Equal(["CN=old", "CN=new"], PemCertificate.ReadAuthorities(At("joined")).Select(one => one.Subject));
+        Assert.Equal("CN=old", new PemCertificate(At("joined"), At("joined")).Current.Subject);
+        Assert.False(AuthorityFile.Open(At("joined")).WasEmpty);
     }
 
     private string At(string name) => Path.Combine(_folder, name);

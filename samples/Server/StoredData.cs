@@ -63,17 +63,23 @@ internal sealed class StoredData
         Backup is not { } path ? null : PosixSignalRegistration.Create(PosixSignal.SIGHUP, signal =>
         {
             signal.Cancel = true;
-            try
-            {
-                using Lock.Scope alone = _saving.EnterScope(); // Each signal has a thread of its own.
-                Zxid zxid = ReplacedFile.Write(path, file => Save(replica, file));
-                logger.LogInformation("Saved all up to {Zxid} to {Path}.", zxid, path);
-            }
-            catch (Exception error) when (IsOrdinary(error))
-            {
-                logger.LogError(error, "The backup to {Path} has failed.", path);
-            }
+            Replace(path, file => Save(replica, file), logger);
         });
+
+    /// <summary>Replaces the backup, and logs the outcome.</summary>
+    public void Replace(string path, Func<Stream, Zxid> save, ILogger logger)
+    {
+        try
+        {
+            using Lock.Scope alone = _saving.EnterScope(); // Each signal has a thread of its own.
+            Zxid zxid = ReplacedFile.Write(path, save);
+            logger.LogInformation("Saved all up to {Zxid} to {Path}.", zxid, path);
+        }
+        catch (Exception error) when (IsOrdinary(error))
+        {
+            logger.LogError(error, "The backup to {Path} has failed.", path);
+        }
+    }
 
     /// <summary>Waits for a running backup. A script may ask for one just before it stops the server.</summary>
     public void AwaitBackup() => _saving.EnterScope().Dispose();
@@ -81,8 +87,9 @@ internal sealed class StoredData
     private static Zxid Save(RaftReplica replica, Stream file) =>
         replica.BackupAsync(file).AsTask().GetAwaiter().GetResult();
 
-    // The disk is full, or the replica does not serve. The server goes on, or reports its own failure. .NET
+    // The disk or the heap is full, or the replica does not serve. The server goes on, or reports its own failure. .NET
     // reports a file that is too large for its file system as an argument out of range.
     private static bool IsOrdinary(Exception error) =>
-        error is IOException or UnauthorizedAccessException or InvalidOperationException or ArgumentOutOfRangeException;
+        error is IOException or UnauthorizedAccessException or InvalidOperationException or ArgumentOutOfRangeException
+            or OutOfMemoryException;
 }

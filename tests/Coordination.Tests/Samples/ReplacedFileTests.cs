@@ -1,5 +1,7 @@
 using System.Text;
 using Coordination.Samples.Server;
+using Coordination.Tests.Ensemble;
+using Microsoft.Extensions.Logging;
 
 namespace Coordination.Tests.Samples;
 
@@ -43,6 +45,26 @@ public sealed class ReplacedFileTests : IDisposable
 
         Assert.False(ReplacedFile.Write(Backup, _ => left.Any(File.Exists)));
         Assert.Equal(others, Directory.GetFiles(_folder).Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public void A_backup_on_a_full_heap_is_an_error_and_keeps_the_last_one()
+    {
+        using var log = new RecordingLogger();
+        Write("last");
+
+        new StoredData().Replace(Backup, _ => throw new InsufficientMemoryException(), log);
+
+        Assert.Equal(LogLevel.Error, Assert.Single(log.Lines).Level);
+        Assert.Equal("last", File.ReadAllText(Assert.Single(Directory.GetFiles(_folder))));
+    }
+
+    [Fact]
+    public void A_folder_is_refused_at_the_start()
+    {
+        ServerFlags.Parse(["--data", "d", "--backup", _folder], out string? fault);
+
+        Assert.Contains("--backup", fault, StringComparison.Ordinal);
     }
 
     private void Write(string text) => ReplacedFile.Write(Backup, file =>

@@ -66,7 +66,7 @@ public sealed partial class CoordinationEnsemble
     internal void Suspend() => Change(static state => state.Suspend());
 
     /// <summary>Ends the start of a replica. A slow start does not count as time without a quorum.</summary>
-    internal void BeginSeekingQuorum() => Change(static state => state.BeginSeekingQuorum());
+    internal void BeginSeekingQuorum(TimeSpan election) => Change(state => state.BeginSeekingQuorum(election));
 
     /// <summary>Like <see cref="Suspend"/>. Returns false if the exclusion is not free in time.</summary>
     internal bool TrySuspend(TimeSpan longestWait) => TryChange(longestWait, static state => state.Suspend());

@@ -37,6 +37,7 @@ internal sealed class ServingState
     private readonly Stack<EnsembleConnection> _overrun = new(); // Their watches may still be armed.
     private readonly WokenConnections _woken;
     private long _suspendedAt;
+    private TimeSpan _election;
 
     public ServingState(EnsembleOptions options, ZnodeTree tree, ICommandLog log, ILogger logger)
     {
@@ -157,10 +158,12 @@ internal sealed class ServingState
     /// quorum sooner, and then all clients have to move once more.
     /// </summary>
     public bool ServesReaders => IsSuspended && Options.ServesReadOnly && Tree.LastZxid != Tree.Begin
-        && Options.TimeProvider.GetElapsedTime(_suspendedAt) >= PatienceOfReaders;
+        && Options.TimeProvider.GetElapsedTime(_suspendedAt) >= _election + PatienceOfReaders;
 
     /// <summary>Begins the time after which <see cref="ServesReaders"/> may be true.</summary>
-    public void BeginSeekingQuorum() => _suspendedAt = Options.TimeProvider.GetTimestamp();
+    /// <param name="election">The time that a sound cluster may need first. It is added.</param>
+    public void BeginSeekingQuorum(TimeSpan election = default) =>
+        (_suspendedAt, _election) = (Options.TimeProvider.GetTimestamp(), election);
 
     /// <summary>
     /// Orders a command; true if it is applied already. False if its answer comes later, or never, as applying it has

@@ -204,7 +204,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         }
 
         whenChecked?.Invoke();
-        Ensemble.BeginSeekingQuorum();
+        Ensemble.BeginSeekingQuorum(election: Patience);
         _peers.Start(_switch, () => _directory.Identity); // Last: a damaged directory throws before.
         _discovery = PeerDiscovery.Start(_options, _peers);
         if (_parts is not null)

@@ -24,7 +24,7 @@ public sealed class ReadOnlyTests
         _ensemble.Ensemble.Suspend();
         _ensemble.Pass(5_000);
 
-        _ensemble.Ensemble.BeginSeekingQuorum();
+        _ensemble.Ensemble.BeginSeekingQuorum(election: TimeSpan.Zero);
 
         Assert.False(_ensemble.Ensemble.IsReadOnly);
         _ensemble.Pass(2_000);

@@ -34,6 +34,21 @@ public sealed class ReadOnlyRestartTests
     });
 
     [Fact]
+    public Task A_sound_cluster_with_a_long_tick_is_not_read_only_at_its_start() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation) { AllowsReadOnly = true, Tick = TimeSpan.FromSeconds(1) };
+        await world.StartThreeAsync();
+        await world.WriteAsync(3);
+        await world.StopAllAsync();
+
+        await world.StartThreeAsync();
+
+        Assert.DoesNotContain("read-only", world.Replicas.Values.Select(replica => replica.Ensemble.Mode));
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task A_new_client_reads_older_data_than_the_replica_has_shown() => Simulation.RunAsync(1, async simulation =>
     {
         var world = new MemberWorld(simulation) { AllowsReadOnly = true };

@@ -4,20 +4,21 @@ namespace Coordination.Transports.Raft.Peers;
 /// Finds out that another replica refuses this one after the handshake. The dialling side sends the last proof, so it
 /// hears no verdict: its connection is only closed.
 /// </summary>
-internal sealed class BriefConnections(TimeProvider time)
+/// <param name="time">The clock.</param>
+/// <param name="tick">The time of a tick. A link notices the end of its connection only with its next message.</param>
+internal sealed class BriefConnections(TimeProvider time, TimeSpan tick)
 {
     /// <summary>One or two may have met a restart of the other replica.</summary>
     private const int MostInRow = 3;
 
-    private static readonly TimeSpan Brief = TimeSpan.FromSeconds(1);
-
+    private readonly TimeSpan _brief = TimeSpan.FromSeconds(Math.Max(1, 3 * tick.TotalSeconds));
     private long _connectedAt;
     private int _inRow;
 
     /// <summary>Whether the last connections were all closed soon.</summary>
     public bool AreRefusals => _inRow == MostInRow;
 
-    private bool HasLasted => time.GetElapsedTime(_connectedAt) >= Brief;
+    private bool HasLasted => time.GetElapsedTime(_connectedAt) >= _brief;
 
     public void OnConnected() => _connectedAt = time.GetTimestamp();
 

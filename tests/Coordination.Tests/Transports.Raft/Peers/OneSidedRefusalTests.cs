@@ -36,21 +36,23 @@ public sealed class OneSidedRefusalTests
         Assert.Contains("it closes each connection after the handshake", warning.Text, StringComparison.Ordinal);
     }
 
-    [Theory, InlineData(2, false), InlineData(3, true), InlineData(9, true)]
-    public void A_connection_that_lasts_a_second_ends_the_refusals(int closed, bool areRefusals)
+    [Theory]
+    [InlineData(2, false, 50, 1_000), InlineData(3, true, 50, 1_000), InlineData(9, true, 50, 1_000)]
+    [InlineData(3, true, 2_000, 6_000)]
+    public void A_connection_that_lasts_ends_the_refusals(int closed, bool areRefusals, int tickMs, int lastingMs)
     {
-        var brief = new BriefConnections(_time);
+        var brief = new BriefConnections(_time, TimeSpan.FromMilliseconds(tickMs));
         for (int i = 0; i < closed; i++)
         {
             brief.OnConnected();
-            _time.Advance(TimeSpan.FromMilliseconds(999));
+            _time.Advance(TimeSpan.FromMilliseconds(lastingMs - 1));
             Assert.False(brief.TakeAcceptance());
             brief.OnClosed();
         }
 
         Assert.Equal(areRefusals, brief.AreRefusals);
         brief.OnConnected();
-        _time.Advance(TimeSpan.FromSeconds(1));
+        _time.Advance(TimeSpan.FromMilliseconds(lastingMs));
 
         Assert.Equal((areRefusals, false), (brief.TakeAcceptance(), brief.TakeAcceptance()));
         brief.OnConnected();

@@ -200,7 +200,8 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// The interval between the leader's heartbeats, from 5 ms to 10 s. After 10 to 15 intervals without one, the other
     /// members elect a new leader. All members need the same value, and refuse each other otherwise. After you have
     /// lowered it, the start waits once for 50 times the difference. Sessions need a time-out of at least 60 intervals
-    /// to outlast an election, and the start of a cluster takes up to 25. Default: 50 ms.
+    /// to outlast an election, which <see cref="EnsembleOptions.MaxSessionTimeout"/> must allow. The start of a cluster
+    /// takes up to 25. Default: 50 ms.
     /// </summary>
     public TimeSpan Tick { get; set; } = TimeSpan.FromMilliseconds(50);
 

@@ -39,17 +39,18 @@ internal static class Changes
         Membership current = state.Members.Current;
         if (current.IsJoint)
             Leading.Add(state, leading, EntryKind.Members, MembershipCodec.Encode(current.Leave()));
-        else if (current.HasJoining)
+        else if (current.HasJoining && current.IsVoter(state.Self)) // Otherwise it hands over now.
             Promote(state, leading, current);
     }
 
     /// <summary>
-    /// Steps down if this member was removed. Call it after the commit index was sent to the others, which need it to
-    /// continue.
+    /// Steps down if this member does not vote, once it has committed an entry. Call it after the commit index was sent
+    /// to the others, which need it to continue.
     /// </summary>
     public static void StepDownIfRemoved(CoreState state, LeaderState leading)
     {
-        if (state.Members.Index <= state.Log.Commit && !state.Members.Current.IsVoter(state.Self))
+        if (Math.Max(state.Members.Index, leading.FirstIndex) <= state.Log.Commit
+            && !state.Members.Current.IsVoter(state.Self))
             Transfers.StepDown(state, leading);
     }
 

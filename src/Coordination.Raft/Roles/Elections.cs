@@ -49,9 +49,7 @@ internal static class Elections
             return;
         }
 
-        Stand(state, RaftRole.PreCandidate);
-        state.PreVotes.Add(state.Self, isGranted: true);
-        AskAll(state, isTransfer: false);
+        AskForPreVotes(state);
     }
 
     /// <summary>
@@ -91,6 +89,8 @@ internal static class Elections
         }
 
         state.Promise(from, new VoteAnswer(state.Term, request.Campaign, request.IsPreVote, isGranted));
+        if (BlocksAsLearner(state, request))
+            AskForPreVotes(state);
         if (!isTied)
             return;
         state.Ties.Add(from, isGranted: false);
@@ -152,6 +152,23 @@ internal static class Elections
     private static bool IsTied(CoreState state, byte from, VoteRequest request) =>
         request.IsPreVote && state.Role == RaftRole.PreCandidate && request.Term == state.Term
         && request.Last == state.Log.Last && from < state.Self && !state.Ties.HasAnswerOf(from);
+
+    /// <summary>
+    /// Whether the sender needs the vote of this joining learner, whose log is newer. The sender has a promotion that
+    /// was never committed. Without the learner, nobody may win until a dead voter returns. So the learner stands
+    /// itself: it needs a majority of the voters, and hands over when its first entry has replaced the promotion.
+    /// </summary>
+    private static bool BlocksAsLearner(CoreState state, VoteRequest request) =>
+        request.IsPreVote && state.Role == RaftRole.Follower && !state.Log.IsUpToDate(request.Last)
+        && state.Members.Current.TryFind(state.Self, out Member own) && own.Roles == MemberRoles.Joining
+        && state.Members.Current.Has(state.Self, state.Config.Incarnation);
+
+    private static void AskForPreVotes(CoreState state)
+    {
+        Stand(state, RaftRole.PreCandidate);
+        state.PreVotes.Add(state.Self, isGranted: true);
+        AskAll(state, isTransfer: false);
+    }
 
     private static void Stand(CoreState state, RaftRole role)
     {

@@ -120,6 +120,47 @@ public sealed class MembershipTests
         Assert.Equal([1, 2, 3, 4], world[1].Core!.SettledMembers.Voters.ToArray());
     }
 
+    /// <summary>Member 1 needs the learner's vote, and member 3 that of member 1. Each has an older log.</summary>
+    [Fact]
+    public void A_promotion_that_was_never_committed_does_not_keep_a_majority_from_electing()
+    {
+        RaftWorld world = Lead(voters: 3, replicas: 4);
+        Member joining = RaftWorld.MemberOf(4, MemberRoles.Joining);
+        world[1].Step(new RaftInput.ChangeMembers(1, world[1].Core!.Members.With(joining)));
+        world.Settle(letter => letter.To == 4);
+        world.Tick(1, letter => letter.From == 1 && world[1].Core!.Members.IsJoint);
+        Assert.True(world[1].Core!.Members.IsJoint);
+        world[1].Crash();
+        long term = world[4].Core!.Term;
+        for (int i = 0; i < 100 && world[4].Core!.Last.Term == term; i++)
+            world.Tick(1, letter => letter is { Message: AppendRequest, To: not 4 });
+
+        world.Leader!.Crash();
+        world[1].Start();
+        world.Tick(100);
+
+        Assert.NotNull(world.Leader);
+        Assert.True(world.Leader.Core!.IsVoter);
+        Assert.Equal([1, 2, 3, 4], world.Leader.Core.SettledMembers.Voters.ToArray());
+    }
+
+    [Fact]
+    public void A_removed_leader_hands_over_and_leaves_a_promotion_to_its_successor()
+    {
+        CoreUnderTest core = CoreUnderTest.Leader();
+        core.Receive(2, new AppendAnswer(2, 2));
+        Member[] next = [RaftWorld.MemberOf("2"), RaftWorld.MemberOf("3"), RaftWorld.MemberOf(4, MemberRoles.Joining)];
+        core.Step(new RaftInput.ChangeMembers(1, next));
+
+        foreach (long entry in (long[])[3, 4]) // The joint configuration, and then the new one.
+        {
+            foreach (byte member in (byte[])[4, 2, 3])
+                core.Receive(member, new AppendAnswer(2, entry));
+        }
+
+        Assert.Equal((RaftRole.Follower, 4), (core.Core.Role, core.Core.LastIndex));
+    }
+
     /// <summary>A thousand connections with a few writes each always have thousands of entries under way.</summary>
     [Fact]
     public void A_learner_that_is_to_vote_does_so_while_many_clients_write()

@@ -60,6 +60,8 @@ internal sealed class RaftRun
         var run = new RaftRun(seed);
         for (int i = 0; i < steps; i++)
             run.Step();
+        if (seed % 2 == 1)
+            run.RecoverWithout(run.Any());
         run.Recover();
     }
 
@@ -193,7 +195,7 @@ internal sealed class RaftRun
         leader.Step(new RaftInput.ChangeMembers(++_number, members.ToArray()));
     }
 
-    private void Recover()
+    private void EndFaults()
     {
         _cuts.Clear();
         foreach (RaftReplica replica in _world.Replicas)
@@ -202,7 +204,43 @@ internal sealed class RaftRun
             if (replica.Core is null)
                 replica.Start();
         }
+    }
 
+    /// <summary>One replica stays dead. The others must commit, if they are a majority of each configuration.</summary>
+    private void RecoverWithout(RaftReplica dead)
+    {
+        EndFaults();
+        dead.Crash();
+        long before = _world.History.LastIndex;
+        for (int i = 0; i < MostTimeOutsToRecover * 2 * ElectionTicks; i++)
+        {
+            if (_world.Leader?.Core?.Commit > before || !CanDoWithout(dead.Id))
+                return;
+            _world.Tick();
+            if (_world.Leader is { } leader)
+                Propose(leader);
+        }
+
+        Assert.Fail($"The cluster does not work without replica {dead.Id}.\n{string.Join('\n', _world.Replicas)}");
+    }
+
+    // A replica of the product becomes a voter only as a joining learner, so no other learner stands for election.
+    private bool CanDoWithout(byte dead)
+    {
+        RaftCore[] cores = [.. _world.Replicas.Select(replica => replica.Core).OfType<RaftCore>()];
+        return cores.Length > 0 && cores.SelectMany(core => new[] { core.Members, core.SettledMembers }).All(members =>
+            HasMajority(members.Voters) && (!members.IsJoint || HasMajority(members.OldVoters))
+            && !members.Voters.ToArray().Any(IsPlainLearner));
+
+        bool HasMajority(ReadOnlySpan<byte> voters) => voters.Length > 2 || !voters.Contains(dead);
+
+        bool IsPlainLearner(byte id) => _world[id].Core is { IsVoter: false } core
+            && !(core.Members.TryFind(id, out Member own) && own.Roles == MemberRoles.Joining);
+    }
+
+    private void Recover()
+    {
+        EndFaults();
         long before = _world.History.LastIndex;
         for (int i = 0; i < MostTimeOutsToRecover * 2 * ElectionTicks && !IsWell(before); i++)
         {

@@ -127,10 +127,10 @@ internal static class Elections
 
     /// <summary>
     /// Whether a vote has come after the election time-out, as from a member with a slow disk. This member already asks
-    /// for pre-votes for the next term then. The vote still counts, because it was given for this term.
+    /// for pre-votes for the next term then, or has given up. The vote still counts: it was given for this term.
     /// </summary>
     private static bool IsLate(CoreState state, VoteAnswer answer) =>
-        state.Role == RaftRole.PreCandidate && answer.IsGranted && state.Ballot.HasAnswerOf(state.Self);
+        answer.IsGranted && state.Ballot.HasAnswerOf(state.Self);
 
     private static bool Grants(CoreState state, byte from, VoteRequest request)
     {

@@ -121,8 +121,8 @@ public sealed class MembershipTests
     }
 
     /// <summary>Member 1 needs the learner's vote, and member 3 that of member 1. Each has an older log.</summary>
-    [Fact]
-    public void A_promotion_that_was_never_committed_does_not_keep_a_majority_from_electing()
+    [Theory, InlineData(0), InlineData(30)]
+    public void A_promotion_that_was_never_committed_does_not_keep_a_majority_from_electing(int ticksPerWrite)
     {
         RaftWorld world = Lead(voters: 3, replicas: 4);
         Member joining = RaftWorld.MemberOf(4, MemberRoles.Joining);
@@ -137,11 +137,19 @@ public sealed class MembershipTests
 
         world.Leader!.Crash();
         world[1].Start();
-        world.Tick(100);
+        long committed = world.History.LastIndex;
+        for (int i = 0, waited = 0; i < 300 && world.History.LastIndex == committed; i++)
+        {
+            waited = world[1].Writes.Count > 0 ? waited + 1 : 0;
+            world[1].IsDiskHeld = waited < ticksPerWrite;
+            world.Tick();
+        }
 
-        Assert.NotNull(world.Leader);
-        Assert.True(world.Leader.Core!.IsVoter);
-        Assert.Equal([1, 2, 3, 4], world.Leader.Core.SettledMembers.Voters.ToArray());
+        Assert.True(world.History.LastIndex > committed);
+        world[1].IsDiskHeld = false;
+        world.Tick(3); // Too few for an election time-out, so the learner has handed over.
+        Assert.True(world.Leader?.Core!.IsVoter);
+        Assert.Equal([1, 2, 3, 4], world.Leader!.Core!.SettledMembers.Voters.ToArray());
     }
 
     [Fact]

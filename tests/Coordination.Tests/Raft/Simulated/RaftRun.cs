@@ -60,7 +60,7 @@ internal sealed class RaftRun
         var run = new RaftRun(seed);
         for (int i = 0; i < steps; i++)
             run.Step();
-        if (seed % 2 == 1)
+        if (run.Chance(50))
             run.RecoverWithout(run.Any());
         run.Recover();
     }

@@ -24,7 +24,9 @@ internal sealed record AuthorityFile(Func<X509Certificate2Collection> Read, bool
             var authorities = new X509Certificate2Collection();
 
             // As ReadAuthorities does: files that were joined may lack the line break between two blocks.
-            authorities.ImportFromPem(text.Replace("-----BEGIN ", "\n-----BEGIN ", StringComparison.Ordinal));
+            authorities.ImportFromPem(text
+                .Replace("-----BEGIN ", "\n-----BEGIN ", StringComparison.Ordinal)
+                .Replace(" CERTIFICATE-----", " CERTIFICATE-----\n", StringComparison.Ordinal));
             return authorities;
         }
         catch (CryptographicException)

@@ -145,6 +145,8 @@ public sealed partial class PemCertificate
     }
 
     // Files that were joined may have a byte order mark between two blocks, or no line break. .NET skips such blocks.
-    private static string Separate(string text) =>
-        text.Replace("-----BEGIN ", "\n-----BEGIN ", StringComparison.Ordinal);
+    private static string Separate(string text) => text
+        .Replace("-----BEGIN ", "\n-----BEGIN ", StringComparison.Ordinal)
+        .Replace(" CERTIFICATE-----", " CERTIFICATE-----\n", StringComparison.Ordinal)
+        .Replace(" KEY-----", " KEY-----\n", StringComparison.Ordinal);
 }

@@ -70,7 +70,7 @@ public sealed class PemCertificateTests : IDisposable
         Assert.Throws<CryptographicException>(() => new PemCertificate(At("old/tls.crt"), At("old/tls.key")));
     }
 
-    [Theory, InlineData(""), InlineData("\n\uFEFF"), InlineData("\r\n")]
+    [Theory, InlineData(""), InlineData("\n\uFEFF"), InlineData("\uFEFF"), InlineData("# Next\r\n")]
     public void All_blocks_of_joined_files_are_read(string between)
     {
         Issue("old", year: 2020);

@@ -204,7 +204,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
         }
 
         whenChecked?.Invoke();
-        Ensemble.BeginSeekingQuorum(election: Patience);
+        Ensemble.BeginSeekingQuorum(election: Standing.TicksOfStart * _options.Tick);
         _peers.Start(_switch, () => _directory.Identity); // Last: a damaged directory throws before.
         _discovery = PeerDiscovery.Start(_options, _peers);
         if (_parts is not null)

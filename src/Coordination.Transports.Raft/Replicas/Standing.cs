@@ -18,6 +18,9 @@ internal sealed class Standing(CoordinationEnsemble ensemble, SilentReplicas sil
     /// <summary>How long a replica waits for a leader: two election time-outs.</summary>
     public const int PatienceTicks = 2 * RaftConfig.DefaultElectionTicks;
 
+    /// <summary>How long the start of a sound cluster may take.</summary>
+    public const int TicksOfStart = 25;
+
     private readonly ManualResetEventSlim _hasServed = new();
     private ApplierMessage.Led _led = new(RaftRole.Follower, 0, 0);
     private long _leadingTerm; // The term in which the core leads now; 0 for none.

@@ -22,7 +22,7 @@ public sealed record TreeSettings
 
     /// <summary>
     /// The seed for the hashes of paths. Default: 0. Choose a random one for each ensemble, so that clients cannot
-    /// choose names with equal hashes.
+    /// compute the hashes of most names.
     /// </summary>
     public ulong PathSeed { get; init; }
 

@@ -12,6 +12,12 @@ internal struct ChildSlots
 {
     private const int SmallestCapacity = 4;
 
+    /// <summary>By chance, fewer than one insertion in a billion passes this many entries.</summary>
+    private const int MostSteps = 1_024;
+
+    /// <summary>An entry with an equal hash counts as this many steps, as a search reads its znode.</summary>
+    private const int StepsPerEqualHash = 128;
+
     // The upper half of an entry is the upper half of the path hash, and the lower half is the slot. The root has slot
     // 0 and is never a child, so 0 marks a free entry.
     private ulong[] _entries;
@@ -32,6 +38,9 @@ internal struct ChildSlots
     }
 
     public int Count { get; private set; }
+
+    /// <summary>Whether an insertion took more steps than chance explains.</summary>
+    public bool IsCrowded { get; private set; }
 
     /// <summary>All entries; 0 for the free ones.</summary>
     public readonly ReadOnlySpan<ulong> Entries => _entries;
@@ -106,12 +115,15 @@ internal struct ChildSlots
         ulong[] entries = _entries;
         ulong added = EntryOf(child, slot);
         int i = Home((uint)(added >> 32), entries.Length);
+        long steps = 0;
         for (; entries[i] != 0; i = Next(i, entries.Length))
         {
             if (entries[i] >> 32 == added >> 32 && slots[(int)(uint)entries[i]].IsNamedAs(child))
                 return false;
+            steps += StepsPast(entries[i], added);
         }
 
+        IsCrowded |= steps > MostSteps;
         entries[i] = added;
         Count++;
         return true;
@@ -186,13 +198,18 @@ internal struct ChildSlots
         (_entries, _capacity) = (entries, capacity);
     }
 
-    private static void Insert(ulong[] entries, ulong entry)
+    private void Insert(ulong[] entries, ulong entry)
     {
         int i = Home((uint)(entry >> 32), entries.Length);
-        while (entries[i] != 0)
-            i = Next(i, entries.Length);
+        long steps = 0;
+        for (; entries[i] != 0; i = Next(i, entries.Length))
+            steps += StepsPast(entries[i], entry);
+        IsCrowded |= steps > MostSteps;
         entries[i] = entry;
     }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int StepsPast(ulong other, ulong entry) => other >> 32 == entry >> 32 ? StepsPerEqualHash : 1;
 
     // Maps the hash to the capacity by a multiplication, so the capacity need not be a power of two.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

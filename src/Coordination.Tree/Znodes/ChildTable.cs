@@ -12,6 +12,9 @@ namespace Coordination.Tree.Znodes;
 /// the greatest name stands apart. A greater name needs no search. The processor fetches the place of a child in the
 /// background, and the child moves there when the next one comes. In a table with parts, such children move in
 /// batches: see <see cref="WaitingChildren"/>.</para>
+/// <para>Some names have equal hashes for every seed. Adding them would take quadratic time, also at each load of a
+/// snapshot. The hash cannot change, as stored digests depend on it. So once a part is crowded, all later children go
+/// into a dictionary, whose hash the runtime keys at random if it meets such names.</para>
 /// </remarks>
 internal sealed class ChildTable
 {
@@ -26,6 +29,7 @@ internal sealed class ChildTable
     private ChildSlots _undivided; // Not used while there are parts.
     private ChildSlots[]? _parts;
     private WaitingChildren? _waiting; // Null unless a child has waited since the table has parts.
+    private Dictionary<string, int>? _overflow; // The slots by name. Null unless a part was crowded.
 
     // The entry of the child with the greatest name, which is in no part. If that child is removed, the
     // greatest name is unknown. The entry is then 0, and each new name needs a search, until the table is empty.
@@ -45,6 +49,9 @@ internal sealed class ChildTable
     /// <summary>The number of characters of all names.</summary>
     public long NameLength { get; private set; }
 
+    /// <summary>The number of children that are not found by their path hashes.</summary>
+    public int OverflowCount => _overflow?.Count ?? 0;
+
     private int GreatestSlot => (int)(uint)_greatest;
 
     /// <summary>Returns the slot of a child; 0 if there is none with this name.</summary>
@@ -57,7 +64,8 @@ internal sealed class ChildTable
         }
 
         Settle();
-        return PartOf(pathHash).Find(slots, pathHash, name, out child);
+        int slot = PartOf(pathHash).Find(slots, pathHash, name, out child);
+        return slot != 0 || _overflow is null ? slot : FindIn(_overflow, slots, name, out child);
     }
 
     /// <inheritdoc cref="ChildSlots.Touch" />
@@ -69,25 +77,15 @@ internal sealed class ChildTable
 
     /// <summary>Whether there is a child with this name. A name after all others needs no search.</summary>
     public bool Has(ZnodeSlots slots, ulong pathHash, ReadOnlySpan<char> name) =>
-        (_greatest == 0 || !slots[GreatestSlot].IsBefore(name)) && Find(slots, pathHash, name, out _) != 0;
+        (_greatest == 0 || _overflow is not null || !slots[GreatestSlot].IsBefore(name))
+        && Find(slots, pathHash, name, out _) != 0;
 
     /// <summary>Adds a child. Returns false if there is already one with this name.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public bool TryAdd(ZnodeSlots slots, Znode child, int slot)
     {
-        DivideIfLarge();
-        int order = _greatest != 0 ? Znode.CompareNames(child, slots[GreatestSlot]) : Count == 0 ? 1 : -1;
-        if (order > 0)
-        {
-            ReplaceGreatest(ChildSlots.EntryOf(child, slot));
-        }
-        else
-        {
-            Settle();
-            if (order == 0 || !PartOf(child.PathHash).TryAdd(slots, child, slot))
-                return false;
-        }
-
+        if (!(_overflow is null ? TryAddByHash(slots, child, slot) : TryAddTo(_overflow, slots, child, slot)))
+            return false;
         Count++;
         NameLength += child.NameLength;
         return true;
@@ -99,7 +97,7 @@ internal sealed class ChildTable
         Settle();
         if (slot == GreatestSlot)
             _greatest = 0;
-        else
+        else if (_overflow?.Remove(child.NameText) != true)
             PartOf(child.PathHash).Remove(ChildSlots.EntryOf(child, slot));
         Count--;
         NameLength -= child.NameLength;
@@ -113,6 +111,15 @@ internal sealed class ChildTable
         Settle();
         if (_greatest != 0)
             slots[Count - 1] = GreatestSlot;
+        if (_overflow is not null)
+        {
+            foreach (int slot in _overflow.Values)
+            {
+                slots[0] = slot;
+                slots = slots[1..];
+            }
+        }
+
         if (_parts is null)
         {
             _undivided.CopyTo(slots);
@@ -124,6 +131,54 @@ internal sealed class ChildTable
             part.CopyTo(slots);
             slots = slots[part.Count..];
         }
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static int FindIn(
+        Dictionary<string, int> overflow, ZnodeSlots slots, ReadOnlySpan<char> name, out Znode? child)
+    {
+        child = overflow.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(name, out int slot) ? slots[slot] : null;
+        return slot;
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private bool TryAddTo(Dictionary<string, int> overflow, ZnodeSlots slots, Znode child, int slot)
+    {
+        string name = child.NameText;
+        return Find(slots, child.PathHash, name, out _) == 0 && overflow.TryAdd(name, slot);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool TryAddByHash(ZnodeSlots slots, Znode child, int slot)
+    {
+        DivideIfLarge();
+        int order = _greatest != 0 ? Znode.CompareNames(child, slots[GreatestSlot]) : Count == 0 ? 1 : -1;
+        if (order > 0)
+        {
+            ReplaceGreatest(ChildSlots.EntryOf(child, slot));
+            return true;
+        }
+
+        Settle();
+        ref ChildSlots part = ref PartOf(child.PathHash);
+        bool isAdded = order != 0 && part.TryAdd(slots, child, slot);
+        OverflowIfCrowded(part);
+        return isAdded;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Place(ulong entry)
+    {
+        ref ChildSlots part = ref PartOf(entry);
+        part.Add(entry);
+        OverflowIfCrowded(part);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void OverflowIfCrowded(in ChildSlots part)
+    {
+        if (part.IsCrowded)
+            _overflow ??= new(StringComparer.Ordinal);
     }
 
     // An entry contains the upper half of the hash too. The lower bits of that half select the part, and the upper bits
@@ -143,7 +198,7 @@ internal sealed class ChildTable
         if (_parts is null)
         {
             if (before != 0)
-                _undivided.Add(before);
+                Place(before);
             _undivided.Prefetch(entry);
         }
         else if (before != 0)
@@ -171,7 +226,7 @@ internal sealed class ChildTable
             read += Touch(entry);
         waiting.Read += read;
         foreach (ulong entry in entries)
-            PartOf(entry).Add(entry);
+            Place(entry);
     }
 
     private void DivideIfLarge()
@@ -197,7 +252,7 @@ internal sealed class ChildTable
         foreach (ulong entry in others.Entries)
         {
             if (entry != 0)
-                PartOf(entry).Add(entry);
+                Place(entry);
         }
     }
 

@@ -54,6 +54,7 @@ public sealed class ChildTableTests
         for (int i = 0; i < Many; i++)
             Assert.True(table.TryAdd(slots, children[i], places[i]));
         Assert.True(HoldsFrom(0));
+        Assert.Equal(0, table.OverflowCount);
         Assert.False(table.TryAdd(slots, children[7], places[7]));
 
         for (int i = 0; i < Many - Few; i++)

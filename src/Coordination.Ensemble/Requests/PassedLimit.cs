@@ -60,7 +60,8 @@ internal static class PassedLimit
     private static string? OfPath(EnsembleLimits limits, ZPath path) =>
         Compare("the path has", Encoding.UTF8.GetByteCount(path.Value), "bytes", limits.PathBytes,
             nameof(limits.PathBytes))
-        ?? Compare("the path has", path.Depth, "names", limits.PathDepth, nameof(limits.PathDepth));
+        ?? Compare("the path has", path.Depth, "names", limits.PathDepth, nameof(limits.PathDepth))
+        ?? (!path.IsPrefixOnly && ZPathRules.FindFault(path.Value) is { } why ? $"the path is invalid: {why}" : null);
 
     private static string? OfNumbered(EnsembleLimits limits, in CreateRequest create) => Compare(
         "the path with its number has", Encoding.UTF8.GetByteCount(create.Path.Value) + RequestRules.DigitsOf(create),

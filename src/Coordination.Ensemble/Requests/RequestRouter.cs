@@ -125,13 +125,13 @@ internal static class RequestRouter
         if (typeof(T) == typeof(CreateRequest))
             return rules.Allows((CreateRequest)(object)request!, caller);
         if (typeof(T) == typeof(DeleteRequest))
-            return rules.Allows(((DeleteRequest)(object)request!).Path);
+            return rules.AllowsWriting(((DeleteRequest)(object)request!).Path);
         if (typeof(T) == typeof(SetAclRequest))
             return rules.Allows((SetAclRequest)(object)request!, caller);
         if (typeof(T) == typeof(MultiRequest))
             return rules.AllowsOperations(((MultiRequest)(object)request!).Operations, caller);
         if (typeof(T) == typeof(CheckVersionRequest))
-            return rules.Allows(((CheckVersionRequest)(object)request!).Path);
+            return rules.AllowsWriting(((CheckVersionRequest)(object)request!).Path);
         return true;
     }
 

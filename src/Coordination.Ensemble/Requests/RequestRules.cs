@@ -31,20 +31,29 @@ internal sealed class RequestRules(EnsembleLimits limits)
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Allows(ZPath path) => !path.IsPrefixOnly && AllowsLength(path);
 
+    /// <summary>Whether a write may name this path.</summary>
+    /// <remarks>
+    /// A path that an old ZooKeeper has told is not checked, and may have a character that is invalid today. No replica
+    /// could read such a write from the log.
+    /// </remarks>
+    public bool AllowsWriting(ZPath path) => AllowsLength(path) && ZPathRules.FindFault(path.Value) is null;
+
     /// <summary>
     /// Accepts a path that ends in a slash, for the sequential modes. For other modes the tree refuses it.
     /// </summary>
     public bool Allows(in CreateRequest request, Identities caller) =>
         AllowsLength(request.Path, DigitsOf(request)) && request.Data.Length <= limits.DataBytes
+        && (request.Path.IsPrefixOnly || ZPathRules.FindFault(request.Path.Value) is null)
         && Allows(request.Acl, caller);
 
     /// <summary>The number of digits that the tree appends. No later request could name a longer path.</summary>
     public static int DigitsOf(in CreateRequest request) => request.Mode.IsSequential() ? SequenceDigits : 0;
 
-    public bool Allows(in SetDataRequest request) => Allows(request.Path) && request.Data.Length <= limits.DataBytes;
+    public bool Allows(in SetDataRequest request) =>
+        AllowsWriting(request.Path) && request.Data.Length <= limits.DataBytes;
 
     public bool Allows(in SetAclRequest request, Identities caller) =>
-        Allows(request.Path) && Allows(request.Acl, caller);
+        AllowsWriting(request.Path) && Allows(request.Acl, caller);
 
     public bool Allows(in SetWatchesRequest request) =>
         AllowsAll(request.DataWatches) && AllowsAll(request.ExistWatches) && AllowsAll(request.ChildWatches)
@@ -95,8 +104,8 @@ internal sealed class RequestRules(EnsembleLimits limits)
     {
         CreateRequest create => Allows(create, caller),
         SetDataRequest set => Allows(set),
-        DeleteRequest delete => Allows(delete.Path),
-        CheckVersionRequest check => Allows(check.Path),
+        DeleteRequest delete => AllowsWriting(delete.Path),
+        CheckVersionRequest check => AllowsWriting(check.Path),
         // A path that names no znode fails its read alone.
         GetDataRequest get => AllowsLength(get.Path) && !get.Watch,
         GetChildrenRequest list => AllowsLength(list.Path) && !list.Watch,

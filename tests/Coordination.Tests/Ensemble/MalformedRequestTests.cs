@@ -1,3 +1,4 @@
+using Coordination.Internal;
 using Coordination.Requests;
 using Coordination.Transports;
 using Coordination.Tree.Commands;
@@ -66,6 +67,33 @@ public class MalformedRequestTests
 
         var sequential = new CreateRequest(Prefix, default, Acl.Open, CreateMode.PersistentSequential);
         Assert.Equal(ErrorCode.Ok, _client.Call(sequential).Code);
+    }
+
+    [Fact]
+    public void No_write_takes_an_invalid_path_that_an_old_ZooKeeper_has_told()
+    {
+        ZPath told = ZPath.Trusted("/a\u007f");
+        var create = new CreateRequest(told, default, Acl.Open, CreateMode.Persistent);
+        var set = new SetDataRequest(told, default, -1);
+        var delete = new DeleteRequest(told, -1);
+        var check = new CheckVersionRequest(told, 0);
+        Zxid before = _ensemble.Ensemble.LastZxid;
+
+        Answer<Response>[] answers =
+        [
+            _client.Call(create), _client.Call(create with { Mode = CreateMode.EphemeralSequential }),
+            _client.Call(set), _client.Call(delete), _client.Call(check),
+            _client.Call(new SetAclRequest(told, Acl.Open, -1)),
+            .. new IRequest[] { create, set, delete, check }.Select(one => _client.Call(new MultiRequest([one]))),
+        ];
+
+        Assert.All(answers, answer =>
+        {
+            Assert.Equal(ErrorCode.BadArguments, answer.Code);
+            Assert.EndsWith("the character U+007F at index 2", Assert.IsType<CallFailure>(answer.Body).Reason);
+        });
+        Assert.Null(_client.TryExecute<CreateRequest, CreateResponse>(create));
+        Assert.Equal(before, _ensemble.Ensemble.LastZxid); // Nothing was ordered.
     }
 
     [Fact]

@@ -136,7 +136,8 @@ internal sealed class ApplierActor(
     {
         while (!entries.IsEmpty)
         {
-            ReadOnlySpan<Entry> next = entries[..Math.Min(MostAtOnce, digests.CountToNext(entries))];
+            ReadOnlySpan<Entry> next =
+                entries[..CommandEntry.CountBatch(entries, Math.Min(MostAtOnce, digests.CountToNext(entries)))];
             ApplyAtOnce(next);
             if (digests.TryTake(next[^1].Index, out PeerMessage.Digest? digest) && standing.HasCaughtUp)
                 tell(digest);

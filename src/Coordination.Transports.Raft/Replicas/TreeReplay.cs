@@ -41,10 +41,11 @@ internal sealed class TreeReplay(RestoredTree restored, IWorkScheduler? backgrou
     /// <exception cref="StorageException">A later version wrote an entry.</exception>
     public void Apply(ReadOnlyMemory<Entry> entries)
     {
-        for (int at = 0; at < entries.Length; at += LargestBatch)
+        for (int at = 0; at < entries.Length;)
         {
-            ReadOnlyMemory<Entry> batch = entries.Slice(at, Math.Min(LargestBatch, entries.Length - at));
+            ReadOnlyMemory<Entry> batch = entries.Slice(at, CommandEntry.CountBatch(entries.Span[at..], LargestBatch));
             var next = new Ahead<List<LoggedCommand>>(at == 0 ? null : background, () => Decode(batch.Span, _spare));
+            at += batch.Length;
             ApplyDecoded();
             (_decoded, _spare) = (next.Result, _decoded);
         }
@@ -85,8 +86,10 @@ internal sealed class TreeReplay(RestoredTree restored, IWorkScheduler? backgrou
             rest = rest[commands.Length..];
             ComingRequests.Tell(tree, commands);
             foreach (ref readonly LoggedCommand logged in commands)
+            {
                 tree.Apply(logged.Command, changes);
-            changes.Clear();
+                changes.Clear(); // The end of one session can have very many.
+            }
         }
 
         _decoded.Clear();

@@ -7,7 +7,7 @@ namespace Coordination.DistributedLock;
 /// <summary>A lock or a permit that is held until the handle is disposed, or until it is lost.</summary>
 /// <remarks>
 /// Always dispose it. A forgotten handle is released only when it is garbage-collected together with its
-/// <see cref="Lease"/>, which may be much later.
+/// <see cref="Lease"/>, which may be much later. It stays held if <see cref="HandleLostToken"/> was read.
 /// </remarks>
 public sealed class CoordinationSynchronizationHandle : IDistributedSynchronizationHandle
 {

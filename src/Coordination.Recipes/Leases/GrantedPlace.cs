@@ -38,7 +38,9 @@ internal sealed class GrantedPlace : IGuardingLease, IZnodeFollower, IYoungLease
     /// <summary>Whether a lock for writing was turned into one for reading, or may have been.</summary>
     public bool IsDowngraded { get; set; }
 
-    /// <summary>Whether the place is given back if its lease is garbage-collected undisposed. Otherwise it stays held.
+    /// <summary>
+    /// Whether the place is given back if its lease is garbage-collected undisposed. Asking for
+    /// <see cref="Lost"/> turns this off, as work may go on with that token alone.
     /// </summary>
     public bool IsGivenBackIfForgotten { get; set; }
 
@@ -52,6 +54,7 @@ internal sealed class GrantedPlace : IGuardingLease, IZnodeFollower, IYoungLease
     {
         get
         {
+            IsGivenBackIfForgotten = false;
             FollowNow();
             return Signal().Token;
         }

@@ -71,6 +71,18 @@ public sealed class ForgottenLeaseTests : IAsyncLifetime
         Assert.NotNull(again);
     }
 
+    [Fact]
+    public async Task A_forgotten_handle_stays_held_if_its_token_was_taken()
+    {
+        IDistributedLockProvider provider = new CoordinationSynchronizationProvider(Client);
+        CancellationToken lost = await KeepOnlyTokenAsync(provider);
+
+        await CollectUntilToldAsync();
+
+        Assert.Null(await provider.TryAcquireLockAsync("report", cancellationToken: Stop));
+        Assert.False(lost.IsCancellationRequested);
+    }
+
     // Leases are made in methods of their own: no local of a test keeps them.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private async Task ForgetAsync(string kind)
@@ -95,6 +107,10 @@ public sealed class ForgottenLeaseTests : IAsyncLifetime
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static async Task ForgetHandleAsync(IDistributedLockProvider provider) =>
         Assert.NotNull(await provider.TryAcquireLockAsync("report", cancellationToken: Stop));
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static async Task<CancellationToken> KeepOnlyTokenAsync(IDistributedLockProvider provider) =>
+        (await provider.AcquireLockAsync("report", cancellationToken: Stop)).HandleLostToken;
 
     private async Task CollectUntilToldAsync()
     {

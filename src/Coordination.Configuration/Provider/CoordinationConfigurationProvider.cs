@@ -15,6 +15,7 @@ internal sealed partial class CoordinationConfigurationProvider : ConfigurationP
 
     private readonly ConfigSubscription<IDictionary<string, string?>> _subscription;
     private readonly CancellationTokenSource _stop = new();
+    private readonly Lock _showing = new();
     private readonly ILogger _logger;
 
     public CoordinationConfigurationProvider(
@@ -40,15 +41,19 @@ internal sealed partial class CoordinationConfigurationProvider : ConfigurationP
     // Returns whether any key has changed.
     private bool Show()
     {
-        if (_subscription.State.Current is not { } current)
-            return false;
-        bool isChanged = Data.Count != current.Value.Count || current.Value.Any(
-            pair => !Data.TryGetValue(pair.Key, out string? before) || before != pair.Value);
+        // Without the lock, a load could put its copy of an older version over the newest one.
+        lock (_showing)
+        {
+            if (_subscription.State.Current is not { } current)
+                return false;
+            bool isChanged = Data.Count != current.Value.Count || current.Value.Any(
+                pair => !Data.TryGetValue(pair.Key, out string? before) || before != pair.Value);
 
-        // A copy, because an application can set keys of its configuration, and others use the subscription's value
-        // too.
-        Data = new Dictionary<string, string?>(current.Value, StringComparer.OrdinalIgnoreCase);
-        return isChanged;
+            // A copy, because an application can set keys of its configuration, and others use the subscription's
+            // value too.
+            Data = new Dictionary<string, string?>(current.Value, StringComparer.OrdinalIgnoreCase);
+            return isChanged;
+        }
     }
 
     private async Task FollowAsync()

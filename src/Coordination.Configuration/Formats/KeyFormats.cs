@@ -74,9 +74,22 @@ internal sealed class KeyFormats(ConfigFormat format, ZPath root) : IConfigParse
     // A failed write leaves an empty document, which must not remove the current keys. An overlay is often created
     // empty, and gets its first keys later.
     private bool MayBeEmpty(ConfigDocument document, IReadOnlyList<ConfigDocument> inForce) =>
-        inForce.FirstOrDefault(one => one.Path == document.Path) is { } replaced
-            ? Read(replaced) is not { Keys.Count: > 0 }
+        inForce.FirstOrDefault(one => one.Path == document.Path) is { } replaced && HasKeys(replaced) is { } hasKeys
+            ? !hasKeys
             : IsOptional || document.Path != root || HasComments(document);
+
+    // Null for a broken document. It is from the last-good file, which then counts as no file.
+    private bool? HasKeys(ConfigDocument document)
+    {
+        try
+        {
+            return Read(document) is { Keys.Count: > 0 };
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
+    }
 
     // A failed write leaves no comments. A JSON document of comments only is invalid in .NET too.
     private bool HasComments(ConfigDocument document) =>

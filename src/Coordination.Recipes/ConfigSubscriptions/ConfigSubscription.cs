@@ -72,6 +72,9 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
     /// <summary>Whether no new version will come, as the ensemble in this process was disposed or has failed.</summary>
     internal bool HasLostEnsemble => ClientEnd.IsOfEnsemble(_client);
 
+    // The logger of a host may not exist yet, so the exception of a start is all that an operator sees.
+    private string? Obstacle => (_client as CoordinationClient)?.Outage.Obstacle;
+
     private LogLevel LevelOfFaults => _options.IsReportedByHost ? LogLevel.Debug : LogLevel.Warning;
 
     internal static async ValueTask<ConfigSubscription<T>> StartAsync(
@@ -154,8 +157,9 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
         }
         catch (ObjectDisposedException) when (_client.State != ConnectionState.Closed)
         {
+            string cause = Obstacle ?? "the ensemble in this process was disposed or has failed";
             var ended = new ObjectDisposedException(
-                nameof(ConfigSubscription<>), "The ensemble in this process was disposed or has failed.");
+                nameof(ConfigSubscription<>), $"The configuration at '{_paths[0]}' cannot be read: {cause}.");
             lock (_sync)
                 _state = _state with { Failure = ended };
         }
@@ -165,7 +169,8 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
 
         Exception reason = _state.Failure ?? new TimeoutException(
             $"The configuration at '{_paths[0]}' was not read within {_options.LoadTimeout.TotalSeconds} s; "
-            + $"the client is {_client.State}. Raise {nameof(ConfigOptions.LoadTimeout)} if it needs longer.");
+            + $"the client is {_client.State}{(Obstacle is { } obstacle ? $": {obstacle}" : "")}. "
+            + $"Raise {nameof(ConfigOptions.LoadTimeout)} if it needs longer.");
         ConfigVersion<T> version = _file is null ? throw reason : LoadFrom(_file, reason);
         lock (_sync)
         {
@@ -185,7 +190,8 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
         Exception? failure = null;
         try
         {
-            if (file.Read() is { } kept)
+            // The file may be from a time with another first document. Its overlays alone were never in force.
+            if (file.Read() is { } kept && (_options.Optional || kept.Any(one => one.Path.IsAtOrBelow(_paths[0]))))
                 return new ConfigVersion<T>(_parser.ParseNext(kept, inForce: kept), kept, IsFromFile: true);
         }
         catch (Exception unusable)

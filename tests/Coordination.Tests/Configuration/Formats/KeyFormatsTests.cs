@@ -58,6 +58,17 @@ public sealed class KeyFormatsTests
         Assert.Empty(Parser(path).ParseNext([Document(path, text)], [Document(path, text)]));
     }
 
+    [Fact]
+    public void A_broken_last_good_file_does_not_decide_whether_a_document_may_be_empty()
+    {
+        ConfigDocument[] broken = [Document("/a.yml", "a: [")];
+
+        Assert.Empty(Parser("/a.yml").ParseNext([Document("/a.yml", "# nothing yet")], broken));
+        FormatException empty =
+            Assert.Throws<FormatException>(() => Parser("/a.yml").ParseNext([Document("/a.yml", "")], broken));
+        Assert.Contains("empty", empty.Message);
+    }
+
     [Theory]
     [InlineData("hosts: [x]", "hosts:0=x")]
     [InlineData("HOSTS: [x]", "hosts:0=x")]

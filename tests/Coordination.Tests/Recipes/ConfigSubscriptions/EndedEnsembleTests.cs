@@ -27,7 +27,7 @@ public sealed class EndedEnsembleTests : IDisposable
     {
         File.Delete(_file);
 
-        Assert.Throws<ObjectDisposedException>(Follow);
+        Assert.Contains("of this process was disposed.", Assert.Throws<ObjectDisposedException>(Follow).Message);
     }
 
     [Fact]

@@ -51,6 +51,31 @@ public sealed class LastGoodFileTests : IDisposable
         Assert.Equal(mode, File.GetUnixFileMode(_file));
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task A_file_without_the_first_document_serves_only_if_that_is_optional(bool isSubtree)
+    {
+        new LastGoodFile(_file, ["/base", "/limit"], isSubtree).Write([new("/base", default, default), .. Documents]);
+        await using CoordinationClient client = CoordinationClient.Start([new SilentTransport()]);
+
+        await Assert.ThrowsAsync<TimeoutException>(async () => await FollowAsync(isOptional: false));
+        await using ConfigSubscription<int> optional = await FollowAsync(isOptional: true);
+
+        Assert.Equal(1, optional.Value);
+
+        ValueTask<ConfigSubscription<int>> FollowAsync(bool isOptional) => client.FollowConfigAsync(
+            "/base-2",
+            new Counting(),
+            new ConfigOptions
+            {
+                Overlays = { "/limit" },
+                LastGoodFile = _file,
+                IsSubtree = isSubtree,
+                Optional = isOptional,
+                LoadTimeout = TimeSpan.Zero,
+            },
+            Stop);
+    }
+
     [Theory]
     [InlineData("broken", false)]
     [InlineData("broken", true)]
@@ -117,5 +142,10 @@ public sealed class LastGoodFileTests : IDisposable
         File.WriteAllText(path, "part");
         File.SetLastWriteTimeUtc(path, File.GetLastWriteTimeUtc(path) - age);
         return path;
+    }
+
+    private sealed class Counting : IConfigParser<int>
+    {
+        public int Parse(IReadOnlyList<ConfigDocument> documents) => documents.Count;
     }
 }

@@ -7,26 +7,22 @@ using Microsoft.Extensions.Logging;
 namespace Coordination.Recipes.VirtualIp.Ownership;
 
 /// <summary>
-/// The log of the election for a virtual IP. Its lines are written in order on another thread. Otherwise a process
-/// whose logger blocks would lead without taking the addresses. A simulation writes them at once.
+/// Gives the election of a virtual IP a logger that never blocks. If the application's logger held the election up, the
+/// process would be the leader and not take the addresses. A simulation writes its lines at once.
 /// </summary>
-internal sealed class ElectionLog : ILoggerFactory
+/// <param name="client">The client.</param>
+/// <param name="logs">The application's log; null for that of the client.</param>
+internal sealed class ElectionLog(ICoordinationClient client, ILoggerFactory? logs) : ILoggerFactory
 {
-    private readonly ILogger _logger;
-
-    /// <param name="client">The client.</param>
-    /// <param name="logs">The application's log; null for that of the client.</param>
-    public ElectionLog(ICoordinationClient client, ILoggerFactory? logs)
-    {
-        ILogger logger = LoopLogger.Of<LeaderElection>(client, logs);
-        _logger = client.TimeProvider is IWorkScheduler ? logger : ApartLogger.Always(logger);
-    }
+    // Unlike NonBlockingLogger, this asks the application's filter on the other thread too.
+    private readonly ILogger _logger = client.TimeProvider is IWorkScheduler
+        ? LoopLogger.Of<LeaderElection>(client, logs)
+        : ApartLogger.Always(LoopLogger.Of<LeaderElection>(client, logs));
 
     // All candidacies share one logger, so a log that blocks holds one thread.
     public ILogger CreateLogger(string categoryName) => _logger;
 
-    public void AddProvider(ILoggerProvider provider) =>
-        throw new NotSupportedException("Providers are added to the application's log.");
+    public void AddProvider(ILoggerProvider provider) => logs?.AddProvider(provider);
 
     public void Dispose()
     {

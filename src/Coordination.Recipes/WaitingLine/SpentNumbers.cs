@@ -1,14 +1,14 @@
 namespace Coordination.Recipes.WaitingLine;
 
-/// <summary>
-/// Guards a line whose sequence numbers have run out. Apache ZooKeeper counts the creates below a znode up to 2³¹ − 1
-/// and stays there (<c>DataTree.createNode</c>). From then on each create gets that number. Only creates that overlap
-/// count on from −2³¹, each time anew. These numbers are spent: they do not tell who has entered first.
-/// </summary>
+/// <summary>Refuses contenders whose sequence numbers no longer tell who has entered first.</summary>
 /// <remarks>
-/// A contender with a spent number is refused if it finds another one. Of any two, the later one finds the earlier one
-/// in each listing, so they never hold together. All other numbers were given before, and also sort before. Our own
-/// server counts on across the overflow, so its numbers are never spent.
+/// <para>Apache ZooKeeper counts the creates below a znode, and stops at 2³¹ − 1 (<c>DataTree.createNode</c>). Every
+/// later create gets that number. If creates overlap, the later ones get numbers from −2³¹ upwards, and these repeat
+/// too. This class calls both kinds of numbers spent. Our own server counts on across the overflow, so it has none.
+/// </para>
+/// <para>A contender with a spent number is refused if its listing shows a second one. The later of two contenders
+/// always sees the earlier one, so the two never hold together. A number that is not spent was given before all spent
+/// ones, and sorts before them.</para>
 /// </remarks>
 internal static class SpentNumbers
 {

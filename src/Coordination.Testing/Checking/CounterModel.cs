@@ -23,6 +23,9 @@ public sealed class CounterModel : SequentialModel<long>
         return operation.Status == OperationStatus.Open || operation.Output is not long seen || seen == next;
     }
 
+    /// <inheritdoc />
+    public override bool ChangesNothing(HistoryOperation operation) => operation.Input is not Add { Delta: not 0 };
+
     /// <summary>Adds to the counter. The answer is the new value, or null if the caller does not learn it.</summary>
     public readonly record struct Add(long Delta);
 

@@ -8,11 +8,11 @@ namespace Coordination.Testing;
 /// The search is that of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993). It is depth first, and
 /// places one operation at a time that no other must precede. The memo is that of Lowe ("Testing for linearizability",
 /// 2017): a set of placed operations with a state is entered once. Two rules keep the search small (RAFT.md §10.3).
-/// First: if an answered operation leaves the present state as it is, it is placed at once and never reconsidered.
-/// Every order that continues from here stays valid when that operation moves to the front. Second: an open operation,
-/// which has an unknown outcome, is placed only if it changes something and the model does not rule it out. It need not
-/// be placed at all, and answered operations are tried first. Of open operations that no answer tells apart, only the
-/// oldest is tried. It may be placed wherever the others may.
+/// First: if an answered operation fits the present state and <see cref="SequentialModel{TState}.ChangesNothing"/>, it
+/// is placed at once and never reconsidered. Every order that continues from here stays valid when that operation moves
+/// to the front. Second: an open operation, which has an unknown outcome, is placed only if it changes something and
+/// the model does not rule it out. It need not be placed at all, and answered operations are tried first. Of open
+/// operations that no answer tells apart, only the oldest is tried. It may be placed wherever the others may.
 /// </remarks>
 internal sealed class LinearizationSearch<TState>
     where TState : IEquatable<TState>
@@ -111,7 +111,8 @@ internal sealed class LinearizationSearch<TState>
             if (_placedAnswered.Contains(i))
                 continue;
             bound = Math.Min(bound, _answered[i].AnsweredIndex);
-            if (!_model.TryStep(state, _answered[i], out TState next) || !next.Equals(state))
+            if (!_model.ChangesNothing(_answered[i])
+                || !_model.TryStep(state, _answered[i], out TState next) || !next.Equals(state))
                 continue;
             Place(i);
             any = true;

@@ -35,6 +35,9 @@ public sealed class LockModel : SequentialModel<LockModel.State>
         return isOpen || isMine == (operation.Code == ErrorCode.Ok);
     }
 
+    /// <inheritdoc />
+    public override bool ChangesNothing(HistoryOperation operation) => operation.Code != ErrorCode.Ok;
+
     /// <summary>The state of the lock.</summary>
     /// <param name="Holder">The process that holds it; null while it is free.</param>
     public readonly record struct State(string? Holder);

@@ -39,6 +39,10 @@ internal sealed class RegisterModel : SequentialModel<ZnodeState>
         return code == operation.Code && (code != ErrorCode.Ok || Agrees(operation.Output, ref next));
     }
 
+    // A read may add the czxid to the state. The search does not place such a read at once.
+    public override bool ChangesNothing(HistoryOperation operation) =>
+        operation.Code != ErrorCode.Ok || operation.Input is GetDataRequest or ExistsRequest;
+
     protected internal override Func<ZnodeState, ZnodeState, bool> Possibilities(
         IReadOnlyList<HistoryOperation> operations) => Hints(operations).IsPossible;
 

@@ -18,6 +18,13 @@ public abstract class SequentialModel<TState> : SequentialModel
     public abstract bool TryStep(TState state, HistoryOperation operation, out TState next);
 
     /// <summary>
+    /// Returns whether an answered operation changes no state in which it gives its answer, as a read or a refused
+    /// write. A write of the value that happens to be there is not such an operation. Default: false. True makes the
+    /// search fast if many operations overlap. A wrong true makes the check refuse correct histories.
+    /// </summary>
+    public virtual bool ChangesNothing(HistoryOperation operation) => false;
+
+    /// <summary>
     /// Returns a test of whether an open operation may have made a step, in view of the answered ones. Default: always
     /// true. Excluding impossible steps makes the search fast. Excluding a possible step makes the check wrong.
     /// </summary>

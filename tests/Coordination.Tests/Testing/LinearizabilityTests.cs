@@ -35,6 +35,26 @@ public sealed class LinearizabilityTests
     }
 
     [Fact]
+    public void The_search_agrees_with_trying_all_orders_on_tiny_histories_of_a_plain_register()
+    {
+        int linearizable = Compare(new PlainRegisterModel(), DrawPlainRegister, cases: Cases);
+
+        Assert.InRange(linearizable, Cases / 10, Cases * 9 / 10);
+    }
+
+    [Fact]
+    public void A_write_of_the_present_value_may_take_effect_after_another_write()
+    {
+        var history = new History(TimeProvider.System);
+        HistoryOperation same = history.Invoke("a", "r", new PlainRegisterModel.Write(0));
+        history.Invoke("b", "r", new PlainRegisterModel.Write(1)).Answer(null);
+        same.Answer(null);
+        history.Invoke("a", "r", new PlainRegisterModel.Read()).Answer(0);
+
+        Assert.Null(new PlainRegisterModel().FindFault(history.Operations));
+    }
+
+    [Fact]
     public void A_read_that_goes_back_in_time_is_named()
     {
         var history = new History(TimeProvider.System);
@@ -196,6 +216,21 @@ public sealed class LinearizabilityTests
         GetDataRequest => new GetDataResponse(value, stat),
         _ => EmptyResponse.Instance,
     };
+
+    private static void DrawPlainRegister(SeededRandom random, History history) =>
+        Interleave(random, history, operations: 7, clients: 3, (process, random) =>
+    {
+        bool isRead = random.Chance(0.4);
+        HistoryOperation operation = history.Invoke(process, "r", isRead
+            ? new PlainRegisterModel.Read() : new PlainRegisterModel.Write(random.Next(2)));
+        return () =>
+        {
+            if (random.Chance(0.15))
+                operation.MayHaveHappened();
+            else
+                operation.Answer(isRead ? random.Next(2) : null);
+        };
+    });
 
     private static void DrawCounter(SeededRandom random, History history) =>
         Interleave(random, history, operations: 7, clients: 3, (process, random) =>

@@ -1,6 +1,11 @@
+using System.Globalization;
+
 namespace Coordination.Testing;
 
-/// <summary>A counter that begins at zero.</summary>
+/// <summary>
+/// A counter that begins at zero. An answer is a number of any type; other answers fail the check. A refused operation
+/// changes nothing.
+/// </summary>
 public sealed class CounterModel : SequentialModel<long>
 {
     internal CounterModel()
@@ -19,12 +24,28 @@ public sealed class CounterModel : SequentialModel<long>
     /// <inheritdoc />
     public override bool TryStep(long state, HistoryOperation operation, out long next)
     {
-        next = operation.Input is Add add ? state + add.Delta : state;
-        return operation.Status == OperationStatus.Open || operation.Output is not long seen || seen == next;
+        next = state + DeltaOf(operation);
+        return operation.Output is null || ValueOf(operation) == next;
     }
 
     /// <inheritdoc />
-    public override bool ChangesNothing(HistoryOperation operation) => operation.Input is not Add { Delta: not 0 };
+    public override bool ChangesNothing(HistoryOperation operation) => DeltaOf(operation) == 0;
+
+    private static long DeltaOf(HistoryOperation operation) =>
+        operation is { Input: Add add, Code: ErrorCode.Ok } ? add.Delta : 0;
+
+    // The text is the one form that all types of numbers have.
+    private static decimal ValueOf(HistoryOperation operation)
+    {
+        if (operation.Output is long value)
+            return value;
+        string? text = Convert.ToString(operation.Output, CultureInfo.InvariantCulture);
+        return decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number)
+            ? number
+            : throw new CheckFailedException(
+                $"The counter '{operation.Key}' has an answer of the type {operation.Output?.GetType()}: {operation}. "
+                + "Record its value as a number, or null if the caller does not learn it.");
+    }
 
     /// <summary>Adds to the counter. The answer is the new value, or null if the caller does not learn it.</summary>
     public readonly record struct Add(long Delta);

@@ -8,7 +8,7 @@ namespace Coordination.Testing;
 /// change.
 /// </summary>
 /// <param name="connection">The connection.</param>
-/// <param name="toldBefore">The newest answer that its process had got in this session on earlier connections.</param>
+/// <param name="toldBefore">The newest zxid that its process was told in this session on earlier connections.</param>
 internal sealed class ConnectionOrder(ObservedConnection connection, Zxid toldBefore)
 {
     private readonly Queue<Observation> _unanswered = new();
@@ -29,7 +29,7 @@ internal sealed class ConnectionOrder(ObservedConnection connection, Zxid toldBe
             {
                 (ObservedConnection earlier, told) = before;
                 foreach (Observation observed in earlier.Observations.TakeWhile(one => one.Index < next.OpenedIndex))
-                    told = Newer(told, observed.Answer.Zxid);
+                    told = Newer(told, ZxidOf(observed));
             }
 
             latest[(next.Process, next.Session)] = (next, told);
@@ -54,6 +54,8 @@ internal sealed class ConnectionOrder(ObservedConnection connection, Zxid toldBe
                     CheckEvent(change, zxid);
                     break;
             }
+
+            _told = Newer(_told, ZxidOf(observed));
         }
     }
 
@@ -70,7 +72,6 @@ internal sealed class ConnectionOrder(ObservedConnection connection, Zxid toldBe
         bool isRead = sent.Request is not null && IsRead(sent.Request);
         if (isRead && answered.Answer.Code != ErrorCode.ThrottledOp && zxid < _told)
             throw Broken($"time went back: {_told} was told, then {zxid} to request {answered.Xid}");
-        _told = Newer(_told, zxid);
         _shown = Newer(_shown, zxid);
     }
 
@@ -87,8 +88,9 @@ internal sealed class ConnectionOrder(ObservedConnection connection, Zxid toldBe
         if (zxid <= _shown && _replays == 0)
             throw Broken($"an answer of {_shown} came before {change}");
         _lastEvent = zxid;
-        _told = Newer(_told, zxid);
     }
+
+    private static Zxid ZxidOf(in Observation observed) => observed.Event?.Zxid ?? observed.Answer.Zxid;
 
     private static Zxid Newer(Zxid one, Zxid other) => one > other ? one : other;
 

@@ -104,6 +104,26 @@ public sealed class ConnectionOrderTests
         CheckFails("time went back");
     }
 
+    [Theory, InlineData(0), InlineData(1)]
+    public void A_read_that_misses_an_event_of_an_earlier_connection_is_found(int silentConnections)
+    {
+        _connection.See(Changed(9));
+        for (int i = 0; i < silentConnections; i++)
+            _script.Connect();
+        _script.Connect().Send(1, Read).Answer(1, 5);
+
+        CheckFails("time went back");
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public void A_read_that_is_behind_a_coalesced_event_is_found(bool reconnects)
+    {
+        _connection.See(Changed(9) with { Coalesced = true });
+        (reconnects ? _script.Connect() : _connection).Send(1, Read).Answer(1, 5);
+
+        CheckFails("time went back");
+    }
+
     [Fact]
     public void Another_session_or_process_may_be_behind()
     {

@@ -36,6 +36,14 @@ public sealed class History
     public IReadOnlyList<ObservedStream> Streams => _streams;
 
     /// <summary>
+    /// Whether several replicas serve the clients, so that a plain read may return an old value. Then
+    /// <see cref="HistoryChecks.Linearizable"/> leaves out the reads of a <see cref="RecordingClient"/>, except those
+    /// with <see cref="ReadConsistency.Linearizable"/>. Set it before the first call. Default: false. A simulation sets
+    /// it for its own history.
+    /// </summary>
+    public bool HasReplicas { get; set; }
+
+    /// <summary>
     /// Records the beginning of an operation. When it returns, report the result to the object that this method
     /// returns.
     /// </summary>
@@ -98,9 +106,6 @@ public sealed class History
 
     /// <summary>Returns the last zxid of the ensemble; null if it is not known.</summary>
     internal Func<Zxid>? LastZxid { get; set; }
-
-    /// <summary>Whether replicas serve the clients. Then one replica may be a little behind another.</summary>
-    internal bool HasReplicas { get; set; }
 
     /// <param name="process">The process that watches.</param>
     /// <param name="path">The path in the ensemble.</param>

@@ -12,13 +12,15 @@ internal sealed class RegisterModel : SequentialModel<ZnodeState>
 
     public override ZnodeState Initial => default;
 
-    // Some changes of a znode are not recorded: if nobody is seen to create it, or if its session or the ensemble may
-    // delete it.
+    // Some changes of a znode are not recorded: if it exists before a recorded call can have created it, or if its
+    // session or the ensemble may delete it.
     public override bool CoversKey(IReadOnlyList<HistoryOperation> operations)
     {
-        CreateMode[] modes =
-            [.. operations.Select(operation => operation.Input).OfType<CreateRequest>().Select(c => c.Mode)];
-        return modes.Length > 0 && modes.All(mode => mode == CreateMode.Persistent);
+        if (operations.Any(operation => operation.Input is CreateRequest { Mode: not CreateMode.Persistent }))
+            return false;
+        long? firstCreate = operations.Where(MayHaveCreated).Min(create => (long?)create.InvokedIndex);
+        return firstCreate is not null
+            && !operations.Any(operation => operation.AnsweredIndex < firstCreate && ShowsZnode(operation));
     }
 
     public override bool Covers(HistoryOperation operation) => operation.Input switch
@@ -52,6 +54,12 @@ internal sealed class RegisterModel : SequentialModel<ZnodeState>
         var seen = new SeenVersions(operations);
         return ((_, after) => seen.AllowsOpen(after), seen.LikenessOf);
     }
+
+    private static bool MayHaveCreated(HistoryOperation operation) =>
+        operation is { Input: CreateRequest, Code: ErrorCode.Ok, Status: not OperationStatus.NotDone };
+
+    private bool ShowsZnode(HistoryOperation operation) =>
+        operation is { Status: OperationStatus.Answered, Code: not ErrorCode.NoNode } && Covers(operation);
 
     private static bool IsAbout(HistoryOperation operation, params ReadOnlySpan<ErrorCode> codes) =>
         operation.Code == ErrorCode.Ok || codes.Contains(operation.Code);

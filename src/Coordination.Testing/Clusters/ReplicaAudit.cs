@@ -25,6 +25,7 @@ internal sealed class ReplicaAudit(byte id, SimulatedDisk disk, ClusterAudit clu
 
     public void OnStarted(RaftCore core)
     {
+        CheckSynced("its recovered log");
         RaftLog log = core.State.Log;
 
         // The only voter has already begun an election. That is not on the disk yet, and hides its last vote.
@@ -74,8 +75,7 @@ internal sealed class ReplicaAudit(byte id, SimulatedDisk disk, ClusterAudit clu
 
     public void OnWritten(RaftOutput.Append append)
     {
-        if (disk.FindUnsyncedSegment() is { } segment)
-            cluster.Fail($"Replica {id} takes a write for durable, and {segment} is not synced.");
+        CheckSynced("a write");
         if (append.HardState is { } next)
         {
             if (GoesBack(next))
@@ -108,6 +108,12 @@ internal sealed class ReplicaAudit(byte id, SimulatedDisk disk, ClusterAudit clu
 
     private bool GoesBack(HardState next) =>
         next.Term < _written.Term || (next.Term == _written.Term && _written.Vote != 0 && next.Vote != _written.Vote);
+
+    private void CheckSynced(string what)
+    {
+        if (disk.FindUnsyncedSegment() is { } segment)
+            cluster.Fail($"Replica {id} takes {what} for durable, and {segment} is not synced.");
+    }
 
     private void OnDurable(LogPosition entry)
     {

@@ -8,6 +8,7 @@ internal sealed class SimulatedFile(byte[] content)
     private readonly List<(int Start, int End)> _unsynced = [];
     private FileContent _memory = new(content);
     private FileContent _durable = new(content);
+    private bool _hasFailedSync; // Then the contents may differ outside of the unsynced ranges.
 
     /// <summary>The content in memory. Whoever changes the array changes the file.</summary>
     public byte[] Bytes => _memory.ToArray();
@@ -15,7 +16,7 @@ internal sealed class SimulatedFile(byte[] content)
     public int Length => _memory.Length;
 
     /// <summary>Whether a power cut would keep all written bytes.</summary>
-    public bool IsSynced => _unsynced.Count == 0;
+    public bool IsSynced => _unsynced.Count == 0 && (!_hasFailedSync || _memory.Bytes.SequenceEqual(_durable.Bytes));
 
     /// <summary>Whether every read reports a device error, as for a worn-out sector.</summary>
     public bool IsUnreadable { get; set; }
@@ -69,8 +70,12 @@ internal sealed class SimulatedFile(byte[] content)
             Copy(sector, copy.Bytes[to..], 0, SectorBytes);
     }
 
-    /// <summary>Fails a sync as Linux does: the data still reads back, but it is not on the disk.</summary>
-    public void FailSync() => _unsynced.Clear();
+    /// <summary>Fails a sync as Linux does: the data still reads back, but no later sync writes it.</summary>
+    public void FailSync()
+    {
+        _unsynced.Clear();
+        _hasFailedSync = true;
+    }
 
     /// <summary>Keeps any of the unsynced sectors, each of them whole.</summary>
     public void CutPower(SeededRandom random)

@@ -4,6 +4,7 @@ using Coordination.Raft.Messages;
 using Coordination.Testing;
 using Coordination.Tests.Raft.Paper;
 using Coordination.Tests.Raft.Simulated;
+using Coordination.Transports.Raft.Storage;
 
 namespace Coordination.Tests.Testing;
 
@@ -11,10 +12,10 @@ namespace Coordination.Tests.Testing;
 public sealed class ReplicaAuditTests
 {
     private readonly List<string> _breaches = [];
+    private readonly SimulatedDisk _disk = new(new SeededRandom(1));
     private readonly ReplicaAudit _audit;
 
-    public ReplicaAuditTests() =>
-        _audit = new ReplicaAudit(1, new SimulatedDisk(new SeededRandom(1)), new ClusterAudit(_breaches.Add));
+    public ReplicaAuditTests() => _audit = new ReplicaAudit(1, _disk, new ClusterAudit(_breaches.Add));
 
     [Fact]
     public void A_restart_keeps_the_log()
@@ -74,6 +75,44 @@ public sealed class ReplicaAuditTests
         _audit.OnSent(2, new AppendAnswer(replica.Core.Term, 3));
 
         Assert.Equal(["Replica 1 acknowledges entry 3, which is not on its disk."], _breaches);
+    }
+
+    [Fact]
+    public void A_second_sync_does_not_make_up_for_a_failed_one()
+    {
+        using IStorageFile segment = CreateSegment();
+        var append = new RaftOutput.Append(1, new HardState(3, 2, 1), null, 0, default, default);
+        _audit.OnWritten(append);
+        segment.Write(0, [7]);
+        _disk.Plan = (_disk.Steps + 1, DiskFault.Error);
+        Assert.Throws<StorageException>(segment.Sync);
+        segment.Sync();
+
+        _audit.OnWritten(append);
+
+        Assert.Equal(["Replica 1 takes a write for durable, and log/1.log is not synced."], _breaches);
+    }
+
+    [Fact]
+    public void A_recovered_log_is_on_the_disk_before_the_replica_starts()
+    {
+        using IStorageFile segment = CreateSegment();
+        _audit.OnStarted(WithEntriesOf(2));
+        segment.Write(0, [7]);
+        _disk.Kill();
+
+        _audit.OnStarted(WithEntriesOf(2, 2));
+
+        Assert.Equal(["Replica 1 takes its recovered log for durable, and log/1.log is not synced."], _breaches);
+    }
+
+    private IStorageFile CreateSegment()
+    {
+        IStorageFile segment = _disk.Create("log/1.log");
+        segment.Write(0, [0]);
+        segment.Sync();
+        _disk.SyncDirectory("log");
+        return segment;
     }
 
     private static RaftCore WithEntriesOf(params long[] terms) => new CoreUnderTest(voters: 3, terms).Core;

@@ -41,6 +41,23 @@ public sealed class SimulatedFileTests
         Assert.Equal(new byte[] { 7, 0, 0, 8 }, file.Bytes);
     }
 
+    [Fact]
+    public void After_a_failed_sync_a_file_is_synced_only_when_the_lost_bytes_are_written_again()
+    {
+        var file = new SimulatedFile([0, 0]);
+        file.Write(offset: 0, [7]);
+
+        file.FailSync();
+        Assert.False(file.IsSynced);
+        file.Write(offset: 1, [8]);
+        file.Sync();
+        Assert.False(file.IsSynced);
+        file.Write(offset: 0, [7]);
+        file.Sync();
+
+        Assert.True(file.IsSynced);
+    }
+
     private static void Grow(SimulatedFile file)
     {
         for (int i = 0; i < Writes; i++)

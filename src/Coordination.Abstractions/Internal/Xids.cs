@@ -8,6 +8,8 @@ internal static class Xids
 {
     public static int After(int xid) => xid == int.MaxValue ? 1 : xid + 1;
 
+    public static int Add(int xid, int steps) => steps > int.MaxValue - xid ? xid - int.MaxValue + steps : xid + steps;
+
     public static int Before(int xid) => xid == 1 ? 0 : xid - 1;
 
     /// <summary>Returns the number of steps from one number to another, less than <see cref="int.MaxValue"/>.</summary>

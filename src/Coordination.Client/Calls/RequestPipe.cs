@@ -14,6 +14,12 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
     /// <summary>A length of requests that every server in use accepts, bytes.</summary>
     private const int LeastArmingBytes = 8 << 10;
 
+    /// <summary>
+    /// The xids that are left out after those of another client of the session. That client may still run, with
+    /// requests under way. With an equal xid, one of its writes would get the answer to a write of this client.
+    /// </summary>
+    private const int XidsOfOther = 1 << 22;
+
     private readonly UnansweredCalls _pending = new();
     private readonly WaitingCalls _waiting = new();
     private ITransportConnection? _connection;
@@ -71,20 +77,38 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
     /// The session may have been used before, by this client or another. Its requests get higher xids than those, or
     /// the ensemble would mistake them for retries. No write may be unanswered.
     /// </summary>
-    public void ContinueAfter(int xid)
-    {
-        _lastKnown = xid == 0 ? limits.Numbering.Before : xid;
-        _pending.ContinueAfter(_lastKnown);
-    }
+    public void ContinueAfter(int xid, bool remembersAnswers) =>
+        Renumber(xid, remembersAnswers && limits.Resume is not null ? XidsOfOther : 0);
 
     /// <summary>
     /// The session goes on, and is about to be attached. On a plain or read-only connection the ensemble neither tells
     /// nor follows the xids, so they are taken up again after one.
     /// </summary>
+    /// <remarks>
+    /// A last xid that this client has not used shows that another client has written in the session. That one has
+    /// acknowledged the answers for this one, so the outcome of the unanswered writes is unknown.
+    /// </remarks>
     public void Resume(int lastXid, bool remembersAnswers)
     {
-        if (remembersAnswers && !_remembersAnswers && !PlantedBugs.IsOn(PlantedBugs.KeepsPlainXids))
-            ContinueAfter(lastXid);
+        if (!remembersAnswers)
+            return;
+        if (!_remembersAnswers)
+        {
+            if (!PlantedBugs.IsOn(PlantedBugs.KeepsPlainXids))
+                ContinueAfter(lastXid, remembersAnswers);
+        }
+        else if (lastXid != 0 && Xids.Distance(_pending.NextXid, lastXid) < 1 << 30)
+        {
+            foreach (Call write in _pending.ToArray().Where(static call => !call.IsRead))
+                Drop(write, CallEnd.ConnectionLost);
+            Renumber(lastXid, XidsOfOther);
+        }
+    }
+
+    private void Renumber(int lastXid, int leftOut)
+    {
+        _lastKnown = Xids.Add(lastXid == 0 ? limits.Numbering.Before : lastXid, leftOut);
+        _pending.ContinueAfter(_lastKnown);
     }
 
     /// <summary>An event has come.</summary>

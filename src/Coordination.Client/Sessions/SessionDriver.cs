@@ -292,7 +292,7 @@ internal sealed partial class SessionDriver
     private void Prepare()
     {
         SessionGrant grant = _machine.Granted;
-        _pipe.ContinueAfter(_lastXid);
+        _pipe.ContinueAfter(_lastXid, grant.RemembersAnswers);
         Attach(grant, isReserved: true);
         if (IsEnding)
         {
@@ -326,7 +326,7 @@ internal sealed partial class SessionDriver
         session.MoveValidUntil(_machine.ValidUntil);
         Volatile.Write(ref _session, session);
         if (!_pipe.IsReserved)
-            _pipe.ContinueAfter(_lastXid);
+            _pipe.ContinueAfter(_lastXid, grant.RemembersAnswers);
         Serve(grant, _pipe.IsReserved ? [] : Attach(grant, isReserved: false));
     }
 

@@ -1,4 +1,5 @@
 using Coordination.Calls;
+using Coordination.Internal;
 using Coordination.Requests;
 using FsCheck.Xunit;
 
@@ -6,6 +7,12 @@ namespace Coordination.Tests.Client.Calls;
 
 public sealed class UnansweredCallsTests
 {
+    [Theory]
+    [InlineData(0, 0, 0), InlineData(0, 5, 5), InlineData(int.MaxValue, 0, int.MaxValue)]
+    [InlineData(int.MaxValue - 5, 5, int.MaxValue), InlineData(int.MaxValue - 4, 5, 1)]
+    public void Xids_that_are_left_out_pass_the_greatest_one(int xid, int steps, int expected) =>
+        Assert.Equal(expected, Xids.Add(xid, steps));
+
     [Property]
     public bool It_holds_what_was_added_and_not_taken_in_order(bool?[] steps)
     {

@@ -1,4 +1,6 @@
+using Coordination.Tests.Client.Scripted;
 using Coordination.Tests.Ensemble;
+using Coordination.Transports;
 using Microsoft.Extensions.Logging;
 
 namespace Coordination.Tests.Client.Sessions;
@@ -39,9 +41,68 @@ public sealed class SessionRivalryTests
         Assert.DoesNotContain(_log.Lines, static line => line.Id == SessionContested);
     }
 
+    [Theory, InlineData(0), InlineData(3)]
+    public void No_write_gets_the_answer_to_a_write_of_the_rival(int earlierWrites)
+    {
+        CoordinationClient setUp = _world.Connect();
+        _world.Finish(setUp.CreateAsync("/a"));
+        _world.Finish(setUp.CreateAsync("/b"));
+        CoordinationClient first = _world.Connect();
+        for (int i = 0; i < earlierWrites; i++)
+            _world.Finish(first.SetAsync("/b", default));
+        Write(_world.Connect(options => options.Resume = first.Session.Ticket), "/b");
+
+        _world.PassUntilConnected(first);
+        _world.Finish(first.SetAsync("/a", default));
+
+        Assert.Equal(1, _world.Finish(setUp.GetAsync("/a")).Stat.Version);
+    }
+
+    [Fact]
+    public void A_write_that_was_under_way_when_the_rival_came_has_an_unknown_outcome()
+    {
+        var link = new Holding(_world.Ensemble.Transport);
+        CoordinationClient first = _world.ConnectOver(link);
+        _world.Finish(first.CreateAsync("/a"));
+        link.IsHolding = true;
+        Task lost = first.DeleteAsync("/a", cancellationToken: TestContext.Current.CancellationToken).AsTask();
+        link.IsHolding = false;
+
+        Write(_world.Connect(options => options.Resume = first.Session.Ticket), "/a");
+        _world.PassUntilConnected(first);
+
+        Assert.IsType<OutcomeUnknownException>(_world.Fails(new ValueTask(lost)));
+    }
+
+    private void Write(CoordinationClient rival, ZPath path)
+    {
+        _world.Finish(rival.SetAsync(path, default));
+        _world.Finish(rival.DetachAsync());
+    }
+
     private void PassSeconds(int count)
     {
         for (int i = 0; i < 10 * count; i++)
             _world.Clock.PassMs(100);
+    }
+
+    /// <summary>Loses the requests that are sent while it is holding.</summary>
+    private sealed class Holding(ITransport transport) : ITransport
+    {
+        public bool IsHolding { get; set; }
+
+        public ITransportConnection Open(IConnectionSink sink) => new Connection(this, transport, sink);
+
+        private sealed class Connection(Holding link, ITransport transport, IConnectionSink sink)
+            : RelayedConnection(transport, sink)
+        {
+            public override void Send<T>(in RequestHeader header, in T request)
+            {
+                if (!link.IsHolding)
+                    Inner.Send(header, request);
+            }
+
+            public override void OnEvent(WatchEvent change) => Sink.OnEvent(change);
+        }
     }
 }

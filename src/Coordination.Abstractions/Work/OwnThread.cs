@@ -42,11 +42,21 @@ internal sealed class OwnThread
         }
     }
 
+    /// <summary>Lets a timer fire once after a time, unless it is due sooner.</summary>
+    public void Hasten(OwnTimer timer, TimeSpan dueTime)
+    {
+        lock (_gate)
+        {
+            if (timer.Index < 0 || timer.Due > After(Now(), dueTime))
+                Set(timer, dueTime, Timeout.InfiniteTimeSpan);
+        }
+    }
+
     public void Remove(OwnTimer timer)
     {
         lock (_gate)
         {
-            timer.IsDisposed = true;
+            timer.End();
             _timers.Remove(timer);
         }
     }

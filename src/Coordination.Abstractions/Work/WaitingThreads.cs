@@ -27,7 +27,7 @@ internal static class WaitingThreads
     {
         Threads[Environment.CurrentManagedThreadId] = thread;
         _pause = ShortestPause;
-        Pumping.Change(ShortestPause, Timeout.InfiniteTimeSpan);
+        OwnThread.Shared.Hasten(Pumping, ShortestPause); // A series of short waits must not put off an older one.
     }
 
     /// <summary>The caller has ended a wait. It continues an outer wait if there is one.</summary>
@@ -51,7 +51,7 @@ internal static class WaitingThreads
             return;
         foreach (KeyValuePair<IPumped, bool> client in Clients)
             client.Key.Pump();
-        Pumping.Change(_pause, Timeout.InfiniteTimeSpan);
+        OwnThread.Shared.Hasten(Pumping, _pause);
         _pause = _pause * 2 < LongestPause ? _pause * 2 : LongestPause;
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Coordination.Work;
 using FsCheck.Xunit;
 
@@ -98,6 +99,39 @@ public sealed class OwnTimerTests
         told.Wait(Stop);
 
         Assert.True(late.IsCancellationRequested);
+    }
+
+    [Fact]
+    public void A_disposed_timer_keeps_nothing_of_its_owner()
+    {
+        (ITimer timer, WeakReference owner) = MakeOwned();
+
+        timer.Dispose();
+        GC.Collect();
+
+        Assert.False(owner.IsAlive);
+        GC.KeepAlive(timer); // As the stack of its thread does.
+    }
+
+    [Fact]
+    public void Hastening_never_puts_a_timer_off()
+    {
+        using OwnTimer timer = Due(0);
+        OwnThread.Shared.Hasten(timer, TimeSpan.FromHours(2));
+        TimeSpan first = timer.Due;
+
+        OwnThread.Shared.Hasten(timer, TimeSpan.FromHours(3));
+        Assert.Equal(first, timer.Due);
+        OwnThread.Shared.Hasten(timer, TimeSpan.FromHours(1));
+
+        Assert.InRange(timer.Due, TimeSpan.FromHours(1), first - TimeSpan.FromTicks(1));
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static (ITimer Timer, WeakReference Owner) MakeOwned()
+    {
+        var owner = new List<object?>();
+        return (new OwnTimer(OwnThread.Shared, owner.Add, owner), new WeakReference(owner));
     }
 
     private static void SignalOnce(CountdownEvent times)

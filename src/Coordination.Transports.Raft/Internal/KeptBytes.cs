@@ -31,6 +31,12 @@ internal sealed class KeptBytes(int arrayBytes, int mostArrayBytes = 0)
     private byte[] _array = [];
     private int _used;
 
+    /// <summary>
+    /// A shorter length for the first array, in bytes. Use it if there may be many allocators that each give a few
+    /// long-lived pieces: each of them keeps a whole array.
+    /// </summary>
+    public int FirstBytes { get; init; } = int.MaxValue;
+
     /// <summary>Allocates a piece. It is not cleared, so the caller must fill all of it.</summary>
     public Memory<byte> Take(int length)
     {
@@ -46,7 +52,8 @@ internal sealed class KeptBytes(int arrayBytes, int mostArrayBytes = 0)
     {
         try
         {
-            return LargeArrays.Allocate(Math.Max(arrayBytes, Math.Min(2 * _array.Length, mostArrayBytes)));
+            int least = Math.Max(length, Math.Min(FirstBytes, arrayBytes));
+            return LargeArrays.Allocate(Math.Max(least, Math.Min(2 * _array.Length, mostArrayBytes)));
         }
         catch (OutOfMemoryException)
         {

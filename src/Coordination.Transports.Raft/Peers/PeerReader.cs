@@ -14,7 +14,8 @@ internal sealed class PeerReader(Stream stream, SlowMessages? slow = null)
     // Large enough for a usual message and the beginning of the next one. Small enough for the processor's cache.
     private const int BufferBytes = 128 << 10;
 
-    private readonly KeptBytes _kept = new(KeptBytes.ForLong, KeptBytes.MostForLong);
+    // A link that breaks again and again has many readers, and the log keeps a few entries of each.
+    private readonly KeptBytes _kept = new(KeptBytes.ForLong, KeptBytes.MostForLong) { FirstBytes = 1 << 10 };
     private readonly byte[] _buffer = GC.AllocateUninitializedArray<byte>(BufferBytes);
     private int _start;
     private int _end;

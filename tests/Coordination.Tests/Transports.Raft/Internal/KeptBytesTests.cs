@@ -30,6 +30,15 @@ public sealed class KeptBytesTests
         Assert.Equal([100, 200, 300], lengths);
     }
 
+    [Fact]
+    public void Arrays_may_begin_short_and_always_hold_their_piece()
+    {
+        var kept = new KeptBytes(arrayBytes: 400, mostArrayBytes: 800) { FirstBytes = 10 };
+        int[] pieces = [5, 5, 5, 100, 100, 100, 100];
+
+        Assert.Equal([10, 10, 20, 100, 200, 200, 400], pieces.Select(length => LengthOfArray(kept.Take(length))));
+    }
+
     private static int LengthOfArray(Memory<byte> piece) =>
         MemoryMarshal.TryGetArray<byte>(piece, out ArraySegment<byte> place) && place.Array is { } array
             ? array.Length

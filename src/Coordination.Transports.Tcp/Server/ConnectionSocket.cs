@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Authentication;
 using Coordination.Ensemble;
 using Coordination.Protocol;
 using Coordination.Transports.Tcp.Server.Polling;
@@ -87,7 +88,13 @@ internal sealed class ConnectionSocket
     }
 
     /// <summary>Tells the client that nothing more will be sent.</summary>
-    public void EndSending() => _socket.Shutdown(SocketShutdown.Send);
+    public void EndSending()
+    {
+        if (_secure is { IsAuthenticated: true })
+            _ = EndSecurelyAsync(_secure);
+        else
+            _socket.Shutdown(SocketShutdown.Send);
+    }
 
     /// <summary>Closes the socket, which ends a receive. False if it was closed before.</summary>
     public bool TryClose()
@@ -102,4 +109,19 @@ internal sealed class ConnectionSocket
 
     /// <summary>Nothing more will be received.</summary>
     public void End() => _polled?.Forget();
+
+    // Without the alert close_notify, OpenSSL takes the end for a truncation (RFC 8446 §6.1).
+    private async Task EndSecurelyAsync(SslStream secure)
+    {
+        try
+        {
+            await secure.ShutdownAsync().ConfigureAwait(false);
+            _socket.Shutdown(SocketShutdown.Send);
+        }
+        catch (Exception error) when (error is IOException or SocketException or InvalidOperationException
+            or AuthenticationException)
+        {
+            // The connection is broken or closed. Its loop finds that too, and logs it.
+        }
+    }
 }

@@ -1,4 +1,6 @@
 using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Coordination.Transports.Tcp.Client;
 using Coordination.Transports.Tcp.Tls;
@@ -35,6 +37,25 @@ public sealed class TlsTests : IDisposable
 
         Assert.Equal(500_000, (await client.GetAsync("/a")).Data.Length);
         Assert.Equal(["ip"], (await client.WhoAmIAsync()).Select(id => id.Scheme));
+    }
+
+    [Fact]
+    public async Task The_server_ends_a_connection_with_the_alert_of_TLS()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        await using TcpWorld world = Start(ClientCertificateMode.None);
+        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        await socket.ConnectAsync(world.Server.EndPoint, stop);
+        await using var plain = new EndNoticingStream(socket);
+        await using var secure = new SslStream(plain);
+        var options = new TlsClientOptions { Authorities = () => _authority.Authorities };
+        await secure.AuthenticateAsClientAsync(TlsHandshake.For(options, "127.0.0.1"), stop);
+
+        await secure.WriteAsync("ruok"u8.ToArray(), stop);
+
+        using var answer = new StreamReader(secure);
+        Assert.Equal("imok", await answer.ReadToEndAsync(stop));
+        Assert.False(plain.HasEnded);
     }
 
     [Fact]
@@ -194,4 +215,17 @@ public sealed class TlsTests : IDisposable
             Certificate = certificate,
             Authorities = authorities ?? (() => _authority.Authorities),
         });
+
+    private sealed class EndNoticingStream(Socket socket) : NetworkStream(socket)
+    {
+        public bool HasEnded { get; private set; }
+
+        public override async ValueTask<int> ReadAsync(
+            Memory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            int count = await base.ReadAsync(buffer, cancellationToken);
+            HasEnded |= count == 0 && !buffer.IsEmpty;
+            return count;
+        }
+    }
 }

@@ -16,6 +16,10 @@ namespace Coordination.Transports.Tcp.Server;
 /// </summary>
 internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexed
 {
+    // Reads can cost much and have short answers. Meanwhile the other connections of the thread wait, and so does the
+    // delivery of an event to this one.
+    private static readonly TimeSpan LongestTurn = TimeSpan.FromMilliseconds(10);
+
     private readonly CoordinationServer _server;
     private readonly ConnectionSocket _socket;
     private readonly ReceiveBuffer _received = new();
@@ -264,7 +268,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
                     await _socket.YieldAsync().ConfigureAwait(false);
             }
 
-            CloseWhenSent(); // Its client may have ended only its own half, and waits for answers.
+            CloseWhenSent(); // Its client may have ended only its own half, and waits for what is written.
         }
         catch (Exception error) when (error is IOException or SocketException or ObjectDisposedException
             or AuthenticationException)
@@ -288,7 +292,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
         }
     }
 
-    // Takes every complete frame. False if there is no room for more: then the gate for reading is shut.
+    // Takes every complete frame. False if there is no room or no time for more: then the gate for reading is shut.
     private bool Take()
     {
         using SharedThread.Marking shared = SharedThread.MarkForNow(); // Deliveries wait for the gate.
@@ -300,7 +304,7 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
             _sends.IsFrugal = _idle.WasIdle;
             WrittenAnswers before = _requests.Written;
             int taken = 1; // By the last call.
-            for (; HasRoom() && taken > 0; burst.GoOn())
+            for (; taken > 0 && HasRoom() && (frames == 0 || HasTime(now)); burst.GoOn())
                 frames += taken = _intake.TakeSome(now, _isClosing);
 
             _server.Counters.CountBurst(ref Counters, Options.TimeProvider, now, frames, _requests.Written - before);
@@ -319,6 +323,9 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
             OnBuffersChanged(); // A long send has made room, and pings must be heard during it.
         return _reading!.WaitAsync(); // Not null: Take has shut it.
     }
+
+    private bool HasTime(long since) =>
+        _received.Waiting.IsEmpty || Options.TimeProvider.GetElapsedTime(since) <= LongestTurn;
 
     private bool HasRoom() =>
         _isClosing || ((_requests.HasRoom || _requests.HasRoomForPing(_received.Waiting)) && !IsFull);

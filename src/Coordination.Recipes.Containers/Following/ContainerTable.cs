@@ -174,8 +174,20 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
         records.Push(changed);
     }
 
-    /// <summary>The engine is lost: nobody knows what its containers do.</summary>
-    public void Lose() => Change(Standing.Lost);
+    /// <summary>
+    /// The engine is lost: nobody knows what its containers do. Call it after each failed connection, because one that
+    /// got no list may still have confirmed containers. Returns whether a new grace has to begin.
+    /// </summary>
+    public bool Lose()
+    {
+        lock (_sync)
+        {
+            if (_standing is Standing.Lost or Standing.Forgotten && !_entries.Values.Any(static one => one.IsConfirmed))
+                return false;
+        }
+
+        return Change(Standing.Lost) != Standing.Lost;
+    }
 
     /// <summary>The engine is lost for so long that its containers count as gone.</summary>
     public void Forget() => Change(Standing.Forgotten);
@@ -203,18 +215,25 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
         return held;
     }
 
-    private void Change(Standing standing)
+    /// <summary>Doubts all containers. Returns the standing before.</summary>
+    private Standing Change(Standing standing)
     {
         ZPath[] changed;
+        Standing before;
         lock (_sync)
         {
-            _standing = standing;
+            (before, _standing) = (_standing, standing);
             foreach (Entry entry in _entries.Values)
+            {
+                entry.IsForgotten = standing == Standing.Forgotten || (entry.IsForgotten && !entry.IsConfirmed);
                 (entry.IsConfirmed, entry.IsOutdated) = (false, true);
+            }
+
             changed = [.. _entries.ToArray().SelectMany(entry => Note(entry.Key, entry.Value, entry.Value.Known))];
         }
 
         records.Push(changed);
+        return before;
     }
 
     private Entry Find(string id)
@@ -240,8 +259,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
         {
             if (_standing is not (Standing.Lost or Standing.Forgotten))
                 return []; // An inspection is about to tell.
-            instance = _standing == Standing.Lost
-                ? instance with { State = ContainerInstanceState.Unknown } : null;
+            instance = entry.IsForgotten ? null : instance with { State = ContainerInstanceState.Unknown };
         }
 
         return records.Want(before?.Instance, damper.Show(id, instance));
@@ -255,6 +273,12 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
 
         /// <summary>Whether the engine has told of the container since it was lost.</summary>
         public bool IsConfirmed { get; set; }
+
+        /// <summary>
+        /// Whether a grace has ended for the container. It counts only while the container is not confirmed, and keeps
+        /// a later grace from registering it again.
+        /// </summary>
+        public bool IsForgotten { get; set; }
 
         /// <summary>
         /// Whether the engine was lost since the last inspection, or this machine has got another address. No event

@@ -16,12 +16,14 @@ internal sealed partial class LossGrace(ContainerTable table, TimeSpan grace, Ti
     /// <summary>The engine is lost. Returns false if that was known before.</summary>
     public bool Begin()
     {
-        if (_back is not null)
-            return false;
-        table.Lose();
-        _back = new CancellationTokenSource();
-        _waiting = WaitAsync(_back.Token);
-        return true;
+        bool isNews = _back is null;
+        if (table.Lose() || isNews)
+        {
+            _back = new CancellationTokenSource();
+            _waiting = WaitAsync(_back.Token);
+        }
+
+        return isNews;
     }
 
     /// <summary>

@@ -1,0 +1,41 @@
+using System.Reflection;
+using Coordination.Recipes.Containers.Engines;
+using Coordination.Work;
+
+namespace Coordination.Tests.Recipes.Containers;
+
+/// <summary>Stands before an engine, and never answers some requests. All others go to the engine.</summary>
+public class HangingEngine : DispatchProxy
+{
+    private FakeEngine _engine = null!; // Not null: Before sets it.
+
+    /// <summary>Whether requests for the list hang.</summary>
+    public bool HangsOnLists { get; set; }
+
+    /// <summary>The containers whose inspections hang.</summary>
+    public ISet<string> HungIds { get; } = new HashSet<string>();
+
+    internal IContainerEngine Engine => (IContainerEngine)this;
+
+    internal static HangingEngine Before(FakeEngine engine)
+    {
+        var hanging = (HangingEngine)Create<IContainerEngine, HangingEngine>();
+        hanging._engine = engine;
+        return hanging;
+    }
+
+    protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) => (targetMethod?.Name, args) switch
+    {
+        (nameof(IContainerEngine.ListAsync), [_, CancellationToken token]) when HangsOnLists =>
+            new ValueTask<IReadOnlyList<ContainerSummary>>(HangAsync<IReadOnlyList<ContainerSummary>>(token)),
+        (nameof(IContainerEngine.InspectAsync), [string id, CancellationToken token]) when HungIds.Contains(id) =>
+            new ValueTask<ContainerDetails?>(HangAsync<ContainerDetails?>(token)),
+        _ => targetMethod?.Invoke(_engine, args),
+    };
+
+    private async Task<T> HangAsync<T>(CancellationToken cancellationToken)
+    {
+        await _engine.Clock.DelayAsync(TimeSpan.FromDays(1), cancellationToken);
+        throw new TimeoutException("Nobody has given the request up.");
+    }
+}

@@ -13,7 +13,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
     private readonly Lock _sync = new();
     private readonly Dictionary<string, Entry> _entries = [];
     private Standing _standing = Standing.Starting;
-    private int _lastVersion;
+    private long _lastVersion;
 
     /// <summary>What is known of the engine.</summary>
     private enum Standing
@@ -71,7 +71,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
     }
 
     /// <summary>Call it before the engine is asked for its list. Pass the result on with that list.</summary>
-    public int BeginList()
+    public long BeginList()
     {
         lock (_sync)
             return _lastVersion;
@@ -82,7 +82,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
     /// than the events, those that it does not show, and all after a loss of the engine or a change of this machine's
     /// address.
     /// </summary>
-    public List<string> Take(IReadOnlyList<ContainerSummary> listed, int version, DateTimeOffset now)
+    public List<string> Take(IReadOnlyList<ContainerSummary> listed, long version, DateTimeOffset now)
     {
         var doubtful = new List<string>();
         var confirmed = new List<ZPath>();
@@ -123,7 +123,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
     }
 
     /// <summary>Begins an inspection. Returns what <see cref="TryTake"/> wants to know.</summary>
-    public int BeginInspection(string id)
+    public long BeginInspection(string id)
     {
         lock (_sync)
         {
@@ -137,7 +137,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
     /// Takes the result of an inspection. Returns false if an event came meanwhile: nobody knows which of the two is
     /// newer, so the container has to be inspected again.
     /// </summary>
-    public bool TryTake(string id, int version, ContainerDetails? details)
+    public bool TryTake(string id, long version, ContainerDetails? details)
     {
         ZPath[] changed;
         lock (_sync)
@@ -295,6 +295,6 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
         public bool IsInspected { get; set; }
 
         /// <summary>Another one after each event, so that an inspection learns that it is outdated.</summary>
-        public int Version { get; set; }
+        public long Version { get; set; }
     }
 }

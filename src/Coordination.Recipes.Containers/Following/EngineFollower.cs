@@ -165,7 +165,7 @@ internal sealed partial class EngineFollower(
     private async ValueTask ListAsync(CancellationToken connection)
     {
         IReadOnlyList<ContainerSummary> listed;
-        int version = table.BeginList();
+        long version = table.BeginList();
         try
         {
             listed = await SilenceLimit.AskAsync(
@@ -201,7 +201,7 @@ internal sealed partial class EngineFollower(
         try
         {
             ContainerDetails? details;
-            int version;
+            long version;
             do
             {
                 version = table.BeginInspection(id);

@@ -114,7 +114,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
                 confirmed.AddRange(Note(container.Id, entry, known));
             }
 
-            doubtful.AddRange(missing);
+            doubtful.InsertRange(0, missing); // Their removal must not wait behind inspections that hang.
             doubtful.RemoveAll(id => _entries[id].IsInspected);
         }
 

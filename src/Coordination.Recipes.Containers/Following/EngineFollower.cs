@@ -16,13 +16,13 @@ namespace Coordination.Recipes.Containers.Following;
 /// <param name="options">The times.</param>
 /// <param name="clock">The clock.</param>
 /// <param name="logger">The log.</param>
-/// <param name="synced">Called after each list, when all containers in doubt have been inspected.</param>
+/// <param name="synced">Called after each list, when each container in doubt is inspected or overdue.</param>
 /// <param name="lost">Called when the engine is lost.</param>
 internal sealed partial class EngineFollower(
     IContainerEngine engine, ContainerTable table, ContainerRegistrationOptions options, TimeProvider clock,
     ILogger logger, Action synced, Action lost)
 {
-    /// <summary>Inspections that a list starts at a time. Those that an event starts do not wait.</summary>
+    /// <summary>Inspections that a list waits for at a time. Those that an event starts do not wait.</summary>
     private const int MostInspections = 16;
 
     /// <summary>The time from one look at containers that fail again and again to the next.</summary>
@@ -147,8 +147,9 @@ internal sealed partial class EngineFollower(
         {
             while (true)
             {
-                await ListAsync(connection.Token).ConfigureAwait(false);
-                await clock.DelayAsync(options.ResyncInterval, connection.Token).ConfigureAwait(false);
+                TimeSpan inspecting = await ListAsync(connection.Token).ConfigureAwait(false);
+                if (inspecting < options.ResyncInterval)
+                    await clock.DelayAsync(options.ResyncInterval - inspecting, connection.Token).ConfigureAwait(false);
             }
         }
         catch (OperationCanceledException) when (connection.IsCancellationRequested)
@@ -162,7 +163,8 @@ internal sealed partial class EngineFollower(
         }
     }
 
-    private async ValueTask ListAsync(CancellationToken connection)
+    /// <summary>Compares the table with the engine's list. Returns the time since that list came.</summary>
+    private async ValueTask<TimeSpan> ListAsync(CancellationToken connection)
     {
         IReadOnlyList<ContainerSummary> listed;
         long version = table.BeginList();
@@ -175,9 +177,10 @@ internal sealed partial class EngineFollower(
             _isSynced && refused.Error != ContainerEngineError.Unreachable)
         {
             Log.ListRefused(logger, LoggedReason.Of(refused));
-            return; // The events still tell.
+            return TimeSpan.Zero; // The events still tell.
         }
 
+        long listedAt = clock.GetTimestamp();
         await _grace.EndAsync().ConfigureAwait(false);
         var doubtful = new ConcurrentQueue<string>(table.Take(listed, version, clock.GetUtcNow()));
         await Task.WhenAll(Enumerable.Range(0, MostInspections).Select(_ => InspectEachAsync(doubtful, connection)))
@@ -187,16 +190,26 @@ internal sealed partial class EngineFollower(
             Log.Followed(logger, listed.Count);
         _isSynced = true;
         synced();
+        return clock.GetElapsedTime(listedAt);
     }
 
-    /// <summary>One of several loops over the same queue. If an inspection hangs, the other loops go on.</summary>
+    /// <summary>
+    /// One of several loops over the same queue. An inspection is overdue after the engine's time-out. It then goes on
+    /// by itself, and later lists leave its container out until it has ended.
+    /// </summary>
     private async Task InspectEachAsync(ConcurrentQueue<string> ids, CancellationToken connection)
     {
         while (ids.TryDequeue(out string? id))
-            await InspectAsync(id, connection).ConfigureAwait(false);
+        {
+            var over = new Completion<bool>(WorkScheduler.For(clock));
+            using ITimer overdue = clock.CreateOwnTimer(
+                _ => over.TrySetResult(false), state: null, options.EngineTimeout, Timeout.InfiniteTimeSpan);
+            _inspections.Add(InspectAsync(id, connection, over));
+            await over.Task.ConfigureAwait(false);
+        }
     }
 
-    private async Task InspectAsync(string id, CancellationToken connection)
+    private async Task InspectAsync(string id, CancellationToken connection, Completion<bool>? over = null)
     {
         try
         {
@@ -215,6 +228,10 @@ internal sealed partial class EngineFollower(
             table.GiveUpInspection(id);
             if (!connection.IsCancellationRequested)
                 Log.InspectionFailed(logger, TraceOf(failure), id, LoggedReason.Of(failure));
+        }
+        finally
+        {
+            over?.TrySetResult(true);
         }
     }
 }

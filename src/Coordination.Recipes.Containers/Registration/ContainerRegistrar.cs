@@ -116,6 +116,10 @@ public sealed partial class ContainerRegistrar : IAsyncDisposable
         StartOn(client, engine, options, OwnAddress.Find);
 
     /// <summary>Waits until all containers of the engine have been registered for the first time.</summary>
+    /// <remarks>
+    /// It does not wait for a container whose inspection fails, or takes longer than
+    /// <see cref="ContainerRegistrationOptions.EngineTimeout"/>. That container is registered when the engine answers.
+    /// </remarks>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     /// <exception cref="InvalidOperationException">The registrar has ended before.</exception>
     public async ValueTask WaitUntilSyncedAsync(CancellationToken cancellationToken = default)

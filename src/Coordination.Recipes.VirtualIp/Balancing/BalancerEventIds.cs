@@ -9,6 +9,7 @@ internal static class BalancerEventIds
     public const int NotConnected = 8603;
     public const int NotServed = 8604;
     public const int ConnectionFailed = 8605;
+    public const int WaitsForInstances = 8606;
     public const int ServerUp = 8610;
     public const int ServerDown = 8611;
     public const int QuorumMet = 8612;

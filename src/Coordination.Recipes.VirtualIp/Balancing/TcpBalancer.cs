@@ -56,7 +56,7 @@ public sealed partial class TcpBalancer : IAsyncDisposable
         _connections = new ConnectionSet(options.TimeProvider);
         _buffers = new RelayBuffers(options.BufferBytes);
         _dialler = new Dialler(options, _logger, _stopping.Token);
-        _listener = Listener.Open(options.EndPoint);
+        _listener = Listener.Bind(options.EndPoint);
         EndPoint = (IPEndPoint)_listener.LocalEndPoint!; // Not null: it is bound.
     }
 
@@ -76,6 +76,10 @@ public sealed partial class TcpBalancer : IAsyncDisposable
     internal long Refused => Interlocked.Read(ref _refused);
 
     /// <summary>Starts a balancer. The call ends when each server was checked once.</summary>
+    /// <remarks>
+    /// With a <see cref="TcpBalancerOptions.Service"/> it first waits, without a limit, until the ensemble has named
+    /// the instances. Clients are refused until the call ends.
+    /// </remarks>
     /// <param name="options">The options. They must not be changed afterwards.</param>
     /// <param name="client">
     /// The client that <see cref="TcpBalancerOptions.Service"/> is followed through; null if that is null. The balancer
@@ -175,6 +179,7 @@ public sealed partial class TcpBalancer : IAsyncDisposable
         if (_options.Service is { } service && client is not null)
         {
             _feed = new ServiceFeed(client, _options, service, Use, _logger);
+            Log.WaitsForInstances(_logger, EndPoint, service);
             await _feed.StartAsync(cancellationToken).ConfigureAwait(false);
         }
         else
@@ -188,6 +193,8 @@ public sealed partial class TcpBalancer : IAsyncDisposable
                 break;
         }
 
+        // Not earlier: clients would hang in the backlog, and a probe would take the balancer for ready.
+        Listener.Listen(_listener);
         _sweeping = SweepAsync();
         _accepting = new Acceptor(
             _listener, _connections, _options.MaxConnections, _options.TimeProvider, Serve,

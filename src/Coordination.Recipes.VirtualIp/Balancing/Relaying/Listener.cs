@@ -15,8 +15,9 @@ internal static class Listener
     private const int IPv6Level = 41;
     private const int IPv6FreeBind = 78;
 
+    /// <summary>Binds a socket. The system refuses clients until <see cref="Listen"/>.</summary>
     /// <exception cref="SocketException">The port is taken, or the address cannot be listened on.</exception>
-    public static Socket Open(IPEndPoint endPoint)
+    public static Socket Bind(IPEndPoint endPoint)
     {
         var listener = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
@@ -26,7 +27,6 @@ internal static class Listener
             else if (OperatingSystem.IsLinux() && !IPAddress.IsLoopback(endPoint.Address))
                 AllowForeignAddress(listener);
             listener.Bind(endPoint);
-            listener.Listen(Backlog);
             return listener;
         }
         catch
@@ -35,6 +35,12 @@ internal static class Listener
             throw;
         }
     }
+
+    /// <summary>Lets clients connect.</summary>
+    /// <exception cref="SocketException">
+    /// The port was taken meanwhile. On Linux several sockets can be bound to a port until one of them listens.
+    /// </exception>
+    public static void Listen(Socket listener) => listener.Listen(Backlog);
 
     private static void AllowForeignAddress(Socket listener)
     {

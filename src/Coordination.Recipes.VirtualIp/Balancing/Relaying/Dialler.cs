@@ -37,9 +37,19 @@ internal sealed partial class Dialler(TcpBalancerOptions options, ILogger logger
         ? new Socket(family, SocketType.Stream, ProtocolType.Tcp)
         : new Socket(SocketType.Stream, ProtocolType.Tcp);
 
+    // The timer needs no thread of the pool, but the completion of a connect does. A server that has answered in time
+    // must not fail because the pool is busy.
+    private static void CancelUnlessConnected(Socket server, CancellationTokenSource end)
+    {
+        if (!server.HasConnected())
+            end.Cancel();
+    }
+
     private async ValueTask ConnectAsync(Socket server, Backend backend, Socket client)
     {
-        using CancellationTokenSource end = options.TimeProvider.CancelledAfter(options.ConnectTimeout);
+        var end = new CancellationTokenSource(); // Never disposed: the timer may fire late.
+        using ITimer limit = options.TimeProvider.CreateOwnTimer(
+            _ => CancelUnlessConnected(server, end), state: null, options.ConnectTimeout, Timeout.InfiniteTimeSpan);
         using CancellationTokenRegistration stop = stopping.UnsafeRegister(
             static source => ((CancellationTokenSource)source!).Cancel(), end); // Not null: it is the state passed in.
         await server.ConnectAsync(backend.EndPoint, end.Token).ConfigureAwait(false);

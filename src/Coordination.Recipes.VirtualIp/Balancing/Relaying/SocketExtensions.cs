@@ -11,7 +11,11 @@ internal static class SocketExtensions
     private const int TcpInfoBytes = 148;
     private const int ArrivedPlace = 120;
     private const int RestPlace = 144;
-    private const byte TcpClose = 7; // A value of tcpi_state, the first byte.
+
+    // Values of tcpi_state, the first byte.
+    private const byte TcpEstablished = 1;
+    private const byte TcpClose = 7;
+    private const byte TcpCloseWait = 8;
 
     /// <summary>Sends small writes at once, and notices a host that vanishes while nothing is sent.</summary>
     public static void Prepare(this Socket socket)
@@ -29,6 +33,15 @@ internal static class SocketExtensions
         Span<byte> info = stackalloc byte[TcpInfoBytes];
         return TryReadInfo(socket, info)
             ? (BitConverter.ToUInt32(info[RestPlace..]) > 0, BitConverter.ToInt64(info[ArrivedPlace..])) : default;
+    }
+
+    /// <summary>
+    /// Returns whether the system has completed a connect, even if .NET has not heard of it yet. Only Linux tells.
+    /// </summary>
+    public static bool HasConnected(this Socket socket)
+    {
+        Span<byte> state = stackalloc byte[1];
+        return TryReadInfo(socket, state) && state[0] is TcpEstablished or TcpCloseWait;
     }
 
     /// <summary>Returns whether the connection was reset, or both sides have ended it. Only Linux tells.</summary>

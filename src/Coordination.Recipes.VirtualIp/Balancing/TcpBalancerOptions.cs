@@ -52,6 +52,11 @@ public sealed class TcpBalancerOptions
     /// Whether the connections of a server are reset when its check fails, so that their clients can connect to another
     /// server. Default: false, so that a server can end its work although its check fails.
     /// </summary>
+    /// <remarks>
+    /// Checks over the network also fail while the thread pool of this process is full, so a long stall resets all
+    /// connections. A greater <see cref="TrackedCheck.Timeout"/> or <see cref="TrackedCheck.Fall"/> outlasts a longer
+    /// one.
+    /// </remarks>
     public bool ResetsOnFailure { get; set; }
 
     /// <summary>The least sum of the weights of all servers that can serve, from 1. Default: 1.</summary>

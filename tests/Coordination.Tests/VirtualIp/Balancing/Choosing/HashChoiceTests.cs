@@ -63,6 +63,42 @@ public sealed class HashChoiceTests
         Assert.Equal(
             ClientHash.Of(IPAddress.Parse("10.0.0.7")), ClientHash.Of(IPAddress.Parse("::ffff:10.0.0.7")));
 
+    [Fact]
+    public void Changes_without_a_client_between_them_build_the_map_once()
+    {
+        var map = new CountingMap();
+        var choice = new HashChoice(map);
+        Backend[] servers = Backends.Of(1, 1, 1);
+
+        for (int count = 1; count <= servers.Length; count++)
+            choice.Set(servers[..count]);
+
+        Assert.Same(servers[^1], choice.Choose(client: 7, tried: null));
+        Assert.Equal(1, map.BuildCount);
+    }
+
+    [Fact]
+    public void The_map_is_built_again_only_for_other_servers_or_weights()
+    {
+        var map = new CountingMap();
+        var choice = new HashChoice(map);
+        Backend[] servers = Backends.Of(1, 1);
+        Assert.Equal(1, BuildsAfter(servers));
+
+        servers[0].Update(servers[0].Server with { MaxConnections = 5 });
+        Assert.Equal(1, BuildsAfter([.. servers]));
+        servers[0].Update(servers[0].Server with { Weight = 2 });
+        Assert.Equal(2, BuildsAfter([.. servers]));
+        Assert.Equal(3, BuildsAfter(Backends.Of(2, 1))); // The same addresses, but with other counts of connections.
+
+        int BuildsAfter(Backend[] next)
+        {
+            choice.Set(next);
+            choice.Choose(client: 7, tried: null);
+            return map.BuildCount;
+        }
+    }
+
     private static HashChoice Of(bool isConsistent, Backend[] servers)
     {
         var choice = new HashChoice(isConsistent ? new MaglevTable() : new WeightRanges());
@@ -72,4 +108,16 @@ public sealed class HashChoiceTests
 
     private static IEnumerable<ulong> Clients(int count) =>
         Enumerable.Range(0, count).Select(i => ClientHash.Of(new IPAddress([10, 1, (byte)(i >> 8), (byte)i])));
+
+    /// <summary>Gives every hash to the last server.</summary>
+    private sealed class CountingMap : IServerMap
+    {
+        private Backend[] _servers = [];
+
+        public int BuildCount { get; private set; }
+
+        public void Set(Backend[] servers) => (_servers, BuildCount) = (servers, BuildCount + 1);
+
+        public Backend Find(ulong hash) => _servers[^1];
+    }
 }

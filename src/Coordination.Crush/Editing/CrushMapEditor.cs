@@ -4,6 +4,10 @@ namespace Coordination.Crush;
 /// A working copy of a map. An operation leaves ids, orders and weights of unaffected items as they are, so that little
 /// data moves. A refused operation throws and changes nothing. Use it from one thread at a time.
 /// </summary>
+/// <remarks>
+/// As in Ceph, the trees of device classes cannot be made if a uniform bucket holds a bucket, or a device with a class.
+/// An operation is refused if a rule would lose its start in that way.
+/// </remarks>
 /// <example><code>
 /// CrushMap larger = map.Edit()
 ///     .AddDevice(5, 2.0, "osd.5", ("host", "h4"), ("rack", "r2"), ("root", "default"))
@@ -81,6 +85,7 @@ public sealed class CrushMapEditor
         Apply(draft => WeightChange.Everywhere(draft, IdOf(draft, name), weight.Fixed));
 
     /// <summary>Sets the weight of every bucket to the sum of its items.</summary>
+    /// <exception cref="CrushEditException">The change was refused; the map is unchanged.</exception>
     public CrushMapEditor ReweightAll() => Apply(draft =>
     {
         WholeReweight.Run(draft);
@@ -216,7 +221,7 @@ public sealed class CrushMapEditor
         Apply(draft => RuleTemplates.AddSimple(draft, name, root, failureDomain, indep, deviceClass));
 
     /// <summary>Removes a rule. Its id becomes free.</summary>
-    /// <exception cref="CrushEditException">The rule does not exist.</exception>
+    /// <exception cref="CrushEditException">The rule does not exist, or another would lose its start.</exception>
     public CrushMapEditor RemoveRule(string name) => Apply(draft =>
     {
         if (!draft.RuleNames.TryGetId(name, out int id))
@@ -246,6 +251,7 @@ public sealed class CrushMapEditor
     /// <summary>
     /// Makes the shadow trees of the device classes again. The other operations keep them up to date by themselves.
     /// </summary>
+    /// <exception cref="CrushEditException">The change was refused; the map is unchanged.</exception>
     public CrushMapEditor RebuildClassShadows() => Apply(static draft => ClassShadows.Rebuild(draft));
 
     private CrushMapEditor Apply(Action<MapDraft> change)
@@ -254,6 +260,7 @@ public sealed class CrushMapEditor
         change(draft);
         if (HierarchyCheck.FindProblem(draft) is { } problem)
             throw new CrushEditException(problem.What);
+        RuleStarts.CheckKept(_draft, draft);
         _draft = draft;
         return this;
     }

@@ -77,7 +77,6 @@ public sealed class PlacementMapTests
             .ReplicatedRule("fast", "default", "host", "ssd").Build();
         PlacementMap map = PlacementMap.Create(crush, "fast", groups: 8, replicas: 1);
         Assert.Equal(1, map.Target(0, new int[1]));
-        Assert.Equal(0, map.With(crush.Edit().SetDeviceClass("osd.1", "ssd").ToMap()).Target(0, new int[1]));
 
         var refused = Assert.Throws<CrushEditException>(() => map.Edit(edit => edit.SetDeviceClass("osd.1", "ssd")));
 

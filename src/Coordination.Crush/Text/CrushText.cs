@@ -12,14 +12,16 @@ public static class CrushText
     /// The text is invalid. The exception has the line and the column.
     /// </exception>
     /// <example><code>
-    /// CrushMap copy = CrushText.Compile(CrushText.Decompile(map));
+    /// CrushMap copy = CrushText.Compile(CrushText.Decompile(map)); // Weights may change; CrushBinary keeps them.
     /// </code></example>
     public static CrushMap Compile(ReadOnlySpan<char> text) => new MapCompiler(text).Compile();
 
-    /// <summary>
-    /// Writes a map as text. With <see cref="CephRelease.Pacific"/> weights have three decimals, so reading the text
-    /// again may change them.
-    /// </summary>
+    /// <summary>Writes a map as text.</summary>
+    /// <remarks>
+    /// Weights have five decimals, or three with <see cref="CephRelease.Pacific"/>. Reading either text again may
+    /// change them, and so move data: with five decimals, 1.819 (119,209 units of 1/65,536) returns as 119,208. Only
+    /// <see cref="CrushBinary"/> keeps weights exactly.
+    /// </remarks>
     public static string Decompile(CrushMap map, CephRelease release = CephRelease.Tentacle)
     {
         ArgumentNullException.ThrowIfNull(map);

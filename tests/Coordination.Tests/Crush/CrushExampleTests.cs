@@ -36,7 +36,7 @@ public sealed class CrushExampleTests
     public void A_map_is_read_from_its_own_text()
     {
         CrushMap map = MakeMap();
-        CrushMap copy = CrushText.Compile(CrushText.Decompile(map));
+        CrushMap copy = CrushText.Compile(CrushText.Decompile(map)); // Weights may change; CrushBinary keeps them.
 
         Assert.Equal(CrushText.Decompile(map), CrushText.Decompile(copy));
     }

@@ -65,11 +65,11 @@ public sealed class CrushMapBuilder
 
     /// <summary>
     /// Adds a rule for erasure-coded data, in which each position has its own chunk. If no device is found for a
-    /// position, it stays empty, and the others keep their places.
+    /// position, it stays empty, and the others keep their places. Its kind is <see cref="RuleKind.Erasure"/>.
     /// </summary>
     public CrushMapBuilder ErasureRule(string name, string root, string failureDomain, string? deviceClass = null)
     {
-        _rules.Add(editor => editor.AddSimpleRule(name, root, failureDomain, indep: true, deviceClass));
+        _rules.Add(editor => editor.AddErasureRule(name, root, failureDomain, deviceClass));
         return this;
     }
 

@@ -215,6 +215,7 @@ public sealed class CrushMapEditor
     /// <summary>
     /// Adds a rule as crushtool's create-simple-rule does: firstn for replicated data, or indep for erasure-coded data.
     /// </summary>
+    /// <remarks>As there, the kind of the rule is <see cref="RuleKind.Replicated"/> in both cases.</remarks>
     /// <exception cref="CrushEditException">The change was refused; the map is unchanged.</exception>
     public CrushMapEditor AddSimpleRule(string name, string root, string failureDomain, bool indep,
         string? deviceClass = null) =>
@@ -253,6 +254,9 @@ public sealed class CrushMapEditor
     /// </summary>
     /// <exception cref="CrushEditException">The change was refused; the map is unchanged.</exception>
     public CrushMapEditor RebuildClassShadows() => Apply(static draft => ClassShadows.Rebuild(draft));
+
+    internal CrushMapEditor AddErasureRule(string name, string root, string failureDomain, string? deviceClass) =>
+        Apply(draft => RuleTemplates.AddIndep(draft, name, RuleKind.Erasure, root, failureDomain, deviceClass));
 
     private CrushMapEditor Apply(Action<MapDraft> change)
     {

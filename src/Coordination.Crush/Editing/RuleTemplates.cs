@@ -33,15 +33,19 @@ internal static class RuleTemplates
     public static void AddSimple(MapDraft draft, string name, string root, string failureDomain, bool indep,
         string? deviceClass)
     {
-        if (!indep)
-        {
+        if (indep)
+            AddIndep(draft, name, RuleKind.Replicated, root, failureDomain, deviceClass);
+        else
             AddReplicated(draft, name, root, failureDomain, deviceClass);
-            return;
-        }
+    }
+
+    public static void AddIndep(MapDraft draft, string name, RuleKind kind, string root, string failureDomain,
+        string? deviceClass)
+    {
         int type = TypeOf(draft, failureDomain);
         RuleStep choose = new(type == 0 ? RuleOp.ChooseIndep : RuleOp.ChooseleafIndep, 0, type);
         RuleStep take = new(RuleOp.Take, Start(draft, root, deviceClass));
-        var rule = new Rule(RuleKind.Replicated, new(RuleOp.SetChooseleafTries, 5), new(RuleOp.SetChooseTries, 100),
+        var rule = new Rule(kind, new(RuleOp.SetChooseleafTries, 5), new(RuleOp.SetChooseTries, 100),
             take, choose, new(RuleOp.Emit))
         { MinSize = 3, MaxSize = 20 };
         Add(draft, name, rule);

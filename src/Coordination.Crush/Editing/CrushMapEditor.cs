@@ -39,7 +39,8 @@ public sealed class CrushMapEditor
     /// <summary>Adds a device. If it exists, changes its weight and name, and moves it.</summary>
     /// <remarks>
     /// A name that belongs to another item is refused. crushtool accepts it, and makes a map whose text its own
-    /// compiler refuses.
+    /// compiler refuses. If the device leaves a uniform bucket, the other items there get the weight 0: see
+    /// <see cref="Remove(string)"/>.
     /// </remarks>
     /// <exception cref="CrushEditException">The change was refused; the map is unchanged.</exception>
     public CrushMapEditor UpdateDevice(int id, Weight weight, string name,
@@ -69,7 +70,14 @@ public sealed class CrushMapEditor
     }
 
     /// <summary>Removes a device from every bucket that holds it, or removes an empty bucket.</summary>
-    /// <remarks>A bucket is refused if a rule starts from it, with or without a device class.</remarks>
+    /// <remarks>
+    /// A bucket is refused if a rule starts from it, with or without a device class.
+    /// <para>
+    /// If an item leaves a uniform bucket, the other items there get the weight 0, as with crushtool. The bucket then
+    /// weighs nothing in its parent, and its data moves away. Call <see cref="Reweight"/> for one of these items, which
+    /// sets the weight of all. If the map has weight sets, call it for each of them.
+    /// </para>
+    /// </remarks>
     /// <exception cref="CrushEditException">The change was refused; the map is unchanged.</exception>
     public CrushMapEditor Remove(string name) => Apply(draft =>
     {
@@ -185,6 +193,9 @@ public sealed class CrushMapEditor
     }
 
     /// <summary>Moves a device, or a bucket with everything below it, to another place.</summary>
+    /// <remarks>
+    /// If it leaves a uniform bucket, the other items there get the weight 0: see <see cref="Remove(string)"/>.
+    /// </remarks>
     /// <exception cref="CrushEditException">The change was refused; the map is unchanged.</exception>
     public CrushMapEditor Move(string name, params ReadOnlySpan<(string Type, string Bucket)> location)
     {

@@ -43,7 +43,8 @@ public sealed class CrushMapBuilder
 
     /// <summary>Adds a root. <paramref name="contents"/> adds the items below it.</summary>
     /// <exception cref="CrushEditException">
-    /// The type is unknown, a name or id is used twice, or the weights are too large.
+    /// The type is unknown, two items have one name, a device has two names, or the weights are too large. One device
+    /// may be in several buckets.
     /// </exception>
     public CrushMapBuilder Add(string type, string name, Action<BucketContents> contents,
         BucketAlgorithm? algorithm = null)

@@ -11,6 +11,9 @@ internal sealed class ClassShadows
     private readonly SortedDictionary<int, SortedDictionary<int, int>> _recorded;
     private readonly HashSet<int> _recordedIds = [];
 
+    // No id above it is free, as no bucket is removed while the shadows are made.
+    private int _nextId = -1;
+
     private ClassShadows(MapDraft draft, SortedDictionary<int, SortedDictionary<int, int>> recorded)
     {
         (_draft, _recorded) = (draft, recorded);
@@ -140,10 +143,9 @@ internal sealed class ClassShadows
     {
         if (_recorded.TryGetValue(originalId, out var shadows) && shadows.TryGetValue(classId, out int recorded))
             return recorded;
-        int id = -1;
-        while (_draft.Find(id) is not null || _recordedIds.Contains(id))
-            id--;
-        return id;
+        while (_draft.Find(_nextId) is not null || _recordedIds.Contains(_nextId))
+            _nextId--;
+        return _nextId;
     }
 
     /// <summary>

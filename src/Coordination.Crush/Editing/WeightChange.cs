@@ -34,8 +34,9 @@ internal static class WeightChange
                 set.GiveVectors(bucket);
             if (alsoInWeightSets && set.Entries.TryGetValue(slot, out WeightSetEntry? entry))
                 set.Entries[slot] = entry.WithWeight(draft.Find(bucketId)!.IndexOf(item), weight);  // SetOwn found it
+            HashSet<int> summed = [];
             foreach (Bucket bucket in draft.ExistingBuckets)
-                PassUp(draft, set, bucket.Id);
+                SumChildren(draft, set, bucket, summed);
         }
     }
 
@@ -79,23 +80,28 @@ internal static class WeightChange
     }
 
     /// <summary>
-    /// Writes the sums of a bucket's vectors, position by position, into the vectors of its parents, and so on up.
+    /// Writes the sums of the child buckets' vectors, position by position, into the vectors of a bucket. The children
+    /// come first, and no bucket is summed twice. If a bucket lists a child twice, only the first entry gets the sum.
     /// </summary>
-    private static void PassUp(MapDraft draft, WeightSet set, int bucketId)
+    private static void SumChildren(MapDraft draft, WeightSet set, Bucket bucket, HashSet<int> summed)
     {
-        if (!set.Entries.TryGetValue(CrushItem.Slot(bucketId), out WeightSetEntry? entry))
+        if (!summed.Add(bucket.Id) || set[bucket.Id] is not { } entry)
             return;
-        foreach (Bucket parent in draft.ParentsOf(bucketId).ToList())
+        uint[][]? positions = null;
+        HashSet<int> seen = [];
+        for (int i = 0; i < bucket.Items.Length; i++)
         {
-            int slot = CrushItem.Slot(parent.Id);
-            if (!set.Entries.TryGetValue(slot, out WeightSetEntry? above))
+            if (draft.Find(bucket.Items[i]) is not { } child || !seen.Add(child.Id))
                 continue;
-            int index = parent.IndexOf(bucketId);
-            for (int p = 0; p < Math.Min(above.PositionCount, entry.PositionCount); p++)
-                above = above.WithWeight(index, Sum(entry.WeightsAt(p)), p);
-            set.Entries[slot] = above;
-            PassUp(draft, set, parent.Id);
+            SumChildren(draft, set, child, summed);
+            if (set[child.Id] is not { } below)
+                continue;
+            positions ??= entry.CopyPositions();
+            for (int p = 0; p < Math.Min(positions.Length, below.PositionCount); p++)
+                positions[p][i] = Sum(below.WeightsAt(p));
         }
+        if (positions is not null)
+            set.Entries[CrushItem.Slot(bucket.Id)] = new WeightSetEntry(positions, entry.IdArray);
     }
 
     public static uint Sum(ReadOnlySpan<uint> weights)

@@ -8,6 +8,9 @@ public sealed class NameTable : IReadOnlyCollection<KeyValuePair<int, string>>
     private readonly SortedDictionary<int, string> _names = [];
     private readonly Dictionary<string, int> _ids = new(StringComparer.Ordinal);
 
+    // For a name that several numbers share: all but the lowest, which is in _ids. No set is empty.
+    private readonly Dictionary<string, SortedSet<int>> _higherIds = new(StringComparer.Ordinal);
+
     internal NameTable()
     {
     }
@@ -36,20 +39,30 @@ public sealed class NameTable : IReadOnlyCollection<KeyValuePair<int, string>>
     {
         Remove(id);
         _names[id] = name;
-        if (!_ids.TryGetValue(name, out int other) || other > id)
-            _ids[name] = id;
+        if (_ids.TryAdd(name, id))
+            return;
+        if (!_higherIds.TryGetValue(name, out SortedSet<int>? higher))
+            _higherIds[name] = higher = [];
+        higher.Add(Math.Max(id, _ids[name]));
+        _ids[name] = Math.Min(id, _ids[name]);
     }
 
     internal void Remove(int id)
     {
-        if (!_names.Remove(id, out string? name) || _ids[name] != id)
+        if (!_names.Remove(id, out string? name))
             return;
-        _ids.Remove(name);
-        foreach (var (other, same) in _names)
+        if (!_higherIds.TryGetValue(name, out SortedSet<int>? higher))
         {
-            if (same == name && _ids.TryAdd(same, other))
-                return;
+            _ids.Remove(name);
+            return;
         }
+        if (!higher.Remove(id))
+        {
+            _ids[name] = higher.Min;
+            higher.Remove(higher.Min);
+        }
+        if (higher.Count == 0)
+            _higherIds.Remove(name);
     }
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();

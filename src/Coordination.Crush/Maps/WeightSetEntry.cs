@@ -57,7 +57,7 @@ public sealed class WeightSetEntry
         return new WeightSetEntry(positions, ids);
     }
 
-    private static T[] Without<T>(T[] array, int index) => [.. array.AsSpan(0, index), .. array.AsSpan(index + 1)];
+    internal uint[][] CopyPositions() => [.. _positions.Select(p => (uint[])p.Clone())];
 
-    private uint[][] CopyPositions() => [.. _positions.Select(p => (uint[])p.Clone())];
+    private static T[] Without<T>(T[] array, int index) => [.. array.AsSpan(0, index), .. array.AsSpan(index + 1)];
 }

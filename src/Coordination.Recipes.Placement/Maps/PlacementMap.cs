@@ -146,9 +146,7 @@ public sealed class PlacementMap
     public PlacementMap Edit(Func<CrushMapEditor, CrushMapEditor> edit)
     {
         ArgumentNullException.ThrowIfNull(edit);
-        CrushMap edited = edit(Crush.Edit()).ToMap();
-        PoolRules.CheckStart(Crush, edited, Pool);
-        return With(edited);
+        return With(edit(Crush.Edit()).ToMap());
     }
 
     /// <summary>Returns the map with another pool.</summary>

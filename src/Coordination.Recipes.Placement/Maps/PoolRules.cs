@@ -40,19 +40,4 @@ internal static class PoolRules
             + "must be a 'chooseleaf', or a 'choose' of the type of devices.",
             nameof(pool));
     }
-
-    /// <summary>As in Ceph, an edit silently drops a tree of a class that it cannot make again.</summary>
-    /// <exception cref="CrushEditException">The pool's rule has lost a bucket from which it starts.</exception>
-    public static void CheckStart(CrushMap before, CrushMap edited, Pool pool)
-    {
-        foreach (RuleStep step in edited.FindRule(pool.RuleId) is { } rule ? rule.Steps : [])
-        {
-            if (step.Op != RuleOp.Take || before.FindBucket(step.Arg1) is null
-                || edited.FindBucket(step.Arg1) is not null)
-                continue;
-            throw new CrushEditException(
-                $"The rule would lose its start '{before.ItemNames[step.Arg1]}', and place nothing there. "
-                + "Device classes need buckets that are not uniform.");
-        }
-    }
 }

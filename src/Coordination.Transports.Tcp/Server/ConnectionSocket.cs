@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Authentication;
 using Coordination.Ensemble;
 using Coordination.Protocol;
 using Coordination.Transports.Tcp.Server.Polling;
@@ -51,6 +50,9 @@ internal sealed class ConnectionSocket
     /// <summary>Whether bytes have arrived that were not received yet.</summary>
     public bool HasUnread => _socket.HasUnread();
 
+    /// <summary>Whether the loop has to call <see cref="SendAlertAsync"/>.</summary>
+    public bool OwesAlert { get; private set; }
+
     /// <summary>Makes the buffer that sends on this socket.</summary>
     public SendBuffer MakeSendBuffer(ISendOwner owner) =>
         _secure is null ? new(owner, new Lock(), _socket, _polled) : new(owner, new Lock(), _secure);
@@ -87,13 +89,26 @@ internal sealed class ConnectionSocket
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
     }
 
-    /// <summary>Tells the client that nothing more will be sent.</summary>
+    /// <summary>Tells the client that nothing more will be sent, unless an alert has to go first.</summary>
     public void EndSending()
     {
-        if (_secure is { IsAuthenticated: true })
-            _ = EndSecurelyAsync(_secure);
-        else
+        if (!OwesAlert)
             _socket.Shutdown(SocketShutdown.Send);
+    }
+
+    /// <summary>Lets TLS end with close_notify. Without it, OpenSSL reports a truncation (RFC 8446 §6.1).</summary>
+    public void OweAlert() => OwesAlert = _secure is not null;
+
+    /// <summary>
+    /// Sends the alert that is owed, after all other bytes. Only the loop may call this, between two receives:
+    /// <see cref="SslStream"/> does not guard its shutdown against a read.
+    /// </summary>
+    public async Task SendAlertAsync(SendBuffer sends)
+    {
+        await sends.WaitForEndAsync().ConfigureAwait(false);
+        await _secure!.ShutdownAsync().ConfigureAwait(false); // Not null: only TLS owes an alert.
+        OwesAlert = false;
+        EndSending();
     }
 
     /// <summary>Closes the socket, which ends a receive. False if it was closed before.</summary>
@@ -109,19 +124,4 @@ internal sealed class ConnectionSocket
 
     /// <summary>Nothing more will be received.</summary>
     public void End() => _polled?.Forget();
-
-    // Without the alert close_notify, OpenSSL takes the end for a truncation (RFC 8446 §6.1).
-    private async Task EndSecurelyAsync(SslStream secure)
-    {
-        try
-        {
-            await secure.ShutdownAsync().ConfigureAwait(false);
-            _socket.Shutdown(SocketShutdown.Send);
-        }
-        catch (Exception error) when (error is IOException or SocketException or InvalidOperationException
-            or AuthenticationException)
-        {
-            // The connection is broken or closed. Its loop finds that too, and logs it.
-        }
-    }
 }

@@ -33,6 +33,7 @@ internal sealed partial class FrameIntake(
         {
             if (!FourLetterWord.TryAnswer(server, word, received.Waiting, sends.Writer))
                 return 0; // More of it has to come.
+            socket.OweAlert(); // Scripts read until the end. Clients of sessions know when they have all.
             owner.CloseWhenSent();
             return 1;
         }

@@ -262,7 +262,9 @@ internal sealed partial class ServerConnection : IPacedSink, ISendOwner, IIndexe
                     await WaitForRoomAsync().ConfigureAwait(false);
 
                 _socket.Flush(_sends);
-                if (_received.HasBegunLongFrame(count) && _socket.SlowLane is { } lane)
+                if (_socket.OwesAlert)
+                    await _socket.SendAlertAsync(_sends).ConfigureAwait(false);
+                else if (_received.HasBegunLongFrame(count) && _socket.SlowLane is { } lane)
                     await new LaterTurn(lane);
                 else if (yields.IsDue)
                     await _socket.YieldAsync().ConfigureAwait(false);

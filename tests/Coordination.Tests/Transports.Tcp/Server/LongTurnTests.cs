@@ -25,7 +25,7 @@ public sealed class LongTurnTests
 
         // The server is held before the last request, so this answer has left after an earlier turn.
         Assert.Equal(1, (await client.ReadHeaderAsync()).Xid);
-        await time.Held.WaitAsync(TestContext.Current.CancellationToken);
+        await time.Held.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
         time.Release();
         for (int xid = 2; xid <= Requests; xid++)
             Assert.Equal(xid, (await client.ReadHeaderAsync()).Xid);

@@ -40,7 +40,7 @@ public sealed class TlsTests : IDisposable
     }
 
     [Fact]
-    public async Task The_server_ends_a_connection_with_the_alert_of_TLS()
+    public async Task The_answer_to_a_four_letter_word_ends_with_the_alert_of_TLS()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using TcpWorld world = Start(ClientCertificateMode.None);

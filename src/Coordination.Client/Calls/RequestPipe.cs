@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Coordination.Internal;
 using Coordination.Requests;
+using Coordination.Sessions;
 using Coordination.Transports;
 
 namespace Coordination.Calls;
@@ -14,10 +15,7 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
     /// <summary>A length of requests that every server in use accepts, bytes.</summary>
     private const int LeastArmingBytes = 8 << 10;
 
-    /// <summary>
-    /// The xids that are left out after those of another client of the session. That client may still run, with
-    /// requests under way. With an equal xid, one of its writes would get the answer to a write of this client.
-    /// </summary>
+    /// <summary>The least number of xids that are left out after those of another client of the session.</summary>
     private const int XidsOfOther = 1 << 22;
 
     private readonly UnansweredCalls _pending = new();
@@ -78,7 +76,7 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
     /// the ensemble would mistake them for retries. No write may be unanswered.
     /// </summary>
     public void ContinueAfter(int xid, bool remembersAnswers) =>
-        Renumber(xid, remembersAnswers && limits.Resume is not null ? XidsOfOther : 0);
+        Renumber(xid, mayBeShared: remembersAnswers && (xid != 0 || limits.Resume is not null));
 
     /// <summary>
     /// The session goes on, and is about to be attached. On a plain or read-only connection the ensemble neither tells
@@ -101,12 +99,15 @@ internal sealed class RequestPipe(CoordinationClientOptions limits, TimeProvider
         {
             foreach (Call write in _pending.ToArray().Where(static call => !call.IsRead))
                 Drop(write, CallEnd.ConnectionLost);
-            Renumber(lastXid, XidsOfOther);
+            Renumber(lastXid, mayBeShared: true);
         }
     }
 
-    private void Renumber(int lastXid, int leftOut)
+    // Another client may still run, with requests under way. With an equal xid, one of its writes would get the answer
+    // to a write of this client. The gap is random, as two clients may take the session up at the same xid.
+    private void Renumber(int lastXid, bool mayBeShared)
     {
+        int leftOut = mayBeShared ? (int)(XidsOfOther * (1 + Jitter.Draw(limits.Random ?? Random.Shared))) : 0;
         _lastKnown = Xids.Add(lastXid == 0 ? limits.Numbering.Before : lastXid, leftOut);
         _pending.ContinueAfter(_lastKnown);
     }

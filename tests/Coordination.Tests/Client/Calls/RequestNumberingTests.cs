@@ -37,7 +37,7 @@ public sealed class RequestNumberingTests
         scripted.Reconnect().Accept(lastXid: 140);
         _ = scripted.Client.SetAsync("/a", default);
 
-        Assert.Equal(new RequestHeader(141, 140), scripted.Server.SentOf<SetDataRequest>().Single().Header);
+        scripted.Server.SentOf<SetDataRequest>().Single().AssertIsFirstAfter(140);
     }
 
     [Fact]

@@ -262,7 +262,7 @@ public sealed class RequestOrderTests
 
         _ = scripted.Client.SetAsync("/a", default);
 
-        Assert.Equal(new RequestHeader((1 << 22) + 42, (1 << 22) + 41), Assert.Single(scripted.Server.Sent).Header);
+        Assert.Single(scripted.Server.Sent).AssertIsFirstAfter(41);
     }
 
     private static string Path(SentRequest sent) => ((SetDataRequest)sent.Body).Path.Value;

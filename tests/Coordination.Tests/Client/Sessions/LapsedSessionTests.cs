@@ -70,8 +70,9 @@ public sealed class LapsedSessionTests
         _scripted.Reconnect().Accept(lastXid: 140);
         _ = _scripted.Client.SetAsync("/a", default);
 
-        Assert.Equal(new RequestHeader(141, 140), Server.SentOf<GetDataRequest>().Single().Header);
-        Assert.Equal(new RequestHeader(142, 140), Server.SentOf<SetDataRequest>().Single().Header);
+        SentRequest read = Server.SentOf<GetDataRequest>().Single();
+        read.AssertIsFirstAfter(140);
+        Assert.Equal(read.Header with { Xid = read.Xid + 1 }, Server.SentOf<SetDataRequest>().Single().Header);
     }
 
     [Fact]

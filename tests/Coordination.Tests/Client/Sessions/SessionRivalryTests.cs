@@ -74,6 +74,26 @@ public sealed class SessionRivalryTests
         Assert.IsType<OutcomeUnknownException>(_world.Fails(new ValueTask(lost)));
     }
 
+    [Fact]
+    public void Two_heirs_of_one_ticket_do_not_get_each_other_s_answers()
+    {
+        CoordinationClient ancestor = _world.Connect();
+        _world.Finish(ancestor.CreateAsync("/a"));
+        SessionTicket ticket = ancestor.Session.Ticket;
+        _world.Finish(ancestor.DetachAsync());
+        var link = new Holding(_world.Ensemble.Transport);
+        CoordinationClient heir = _world.ConnectOver(link, options => options.Resume = ticket);
+        link.IsHolding = true;
+        Task lost = heir.DeleteAsync("/a", cancellationToken: TestContext.Current.CancellationToken).AsTask();
+        link.IsHolding = false;
+
+        Write(_world.Connect(options => (options.Resume, options.Random) = (ticket, new Random(2))), "/a");
+        _world.PassUntilConnected(heir);
+
+        Assert.True(lost.IsCompleted);
+        Assert.Equal(lost.IsCompletedSuccessfully, _world.Finish(heir.TryGetAsync("/a")) is null);
+    }
+
     private void Write(CoordinationClient rival, ZPath path)
     {
         _world.Finish(rival.SetAsync(path, default));

@@ -191,7 +191,7 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
         try
         {
             // The file may be from a time with another first document. Its overlays alone were never in force.
-            if (file.Read() is { } kept && (_options.Optional || kept.Any(one => one.Path.IsAtOrBelow(_paths[0]))))
+            if (file.Read() is { } kept && (_options.Optional || kept.Any(IsOfFirst)))
                 return new ConfigVersion<T>(_parser.ParseNext(kept, inForce: kept), kept, IsFromFile: true);
         }
         catch (Exception unusable)
@@ -207,6 +207,9 @@ public sealed partial class ConfigSubscription<T> : IAsyncDisposable
                 + (failure?.Message ?? "It is missing, broken, or without these documents."),
             failure);
     }
+
+    private bool IsOfFirst(ConfigDocument document) =>
+        _options.IsSubtree ? document.Path.IsAtOrBelow(_paths[0]) : document.Path == _paths[0];
 
     // Returns after the first reading, or when the time is over.
     private async ValueTask FirstReadingAsync(CancellationToken cancellationToken)

@@ -51,8 +51,8 @@ public sealed class LastGoodFileTests : IDisposable
         Assert.Equal(mode, File.GetUnixFileMode(_file));
     }
 
-    [Theory, InlineData(false), InlineData(true)]
-    public async Task A_file_without_the_first_document_serves_only_if_that_is_optional(bool isSubtree)
+    [Theory, InlineData("/base-2", false), InlineData("/base-2", true), InlineData("/", false)]
+    public async Task A_file_without_the_first_document_serves_only_if_that_is_optional(string first, bool isSubtree)
     {
         new LastGoodFile(_file, ["/base", "/limit"], isSubtree).Write([new("/base", default, default), .. Documents]);
         await using CoordinationClient client = CoordinationClient.Start([new SilentTransport()]);
@@ -63,7 +63,7 @@ public sealed class LastGoodFileTests : IDisposable
         Assert.Equal(1, optional.Value);
 
         ValueTask<ConfigSubscription<int>> FollowAsync(bool isOptional) => client.FollowConfigAsync(
-            "/base-2",
+            first,
             new Counting(),
             new ConfigOptions
             {

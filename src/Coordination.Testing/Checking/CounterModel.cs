@@ -3,8 +3,8 @@ using System.Globalization;
 namespace Coordination.Testing;
 
 /// <summary>
-/// A counter that begins at zero. An answer is a number of any type; other answers fail the check. A refused operation
-/// changes nothing.
+/// A counter that begins at zero. An answer is a number of any type, or its text; other answers fail the check. A
+/// refused operation changes nothing.
 /// </summary>
 public sealed class CounterModel : SequentialModel<long>
 {

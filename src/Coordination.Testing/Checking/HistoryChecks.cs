@@ -47,8 +47,8 @@ public sealed class HistoryChecks
 
     /// <summary>
     /// Checks linearizability. Every key must have one order of its operations that respects real time and explains all
-    /// answers. On a cluster a plain read may return a slightly old value, so only reads with
-    /// <see cref="ReadConsistency.Linearizable"/> count if <see cref="History.HasReplicas"/> is set.
+    /// answers. On a cluster a plain read may return a slightly old value, so if <see cref="History.HasReplicas"/> is
+    /// set, only reads with <see cref="ReadConsistency.Linearizable"/> count.
     /// </summary>
     /// <param name="model">The behaviour of one key: see <see cref="Models"/>.</param>
     /// <exception cref="CheckFailedException">Some key has no such order.</exception>

@@ -13,11 +13,15 @@ namespace Coordination.Testing;
 /// to the front. Second: an open operation, which has an unknown outcome, is placed only if it changes something and
 /// the model does not rule it out. It need not be placed at all, and answered operations are tried first. Of open
 /// operations that no answer tells apart, only the oldest is tried. It may be placed wherever the others may.
+/// <para>A search that guesses applies the first rule to each operation that leaves the present state as it is. That
+/// is fast for a model that does not tell its reads, and an order that it finds is valid. But it can miss an order in
+/// which a write of the present value comes later.</para>
 /// </remarks>
 internal sealed class LinearizationSearch<TState>
     where TState : IEquatable<TState>
 {
     private readonly SequentialModel<TState> _model;
+    private readonly bool _guesses;
     private readonly Func<TState, TState, bool> _isPossible;
     private readonly HistoryOperation[] _answered;
     private readonly HistoryOperation[] _open;
@@ -31,9 +35,9 @@ internal sealed class LinearizationSearch<TState>
     private HistoryOperation[] _deepestMissing = [];
     private TState _deepestState;
 
-    public LinearizationSearch(SequentialModel<TState> model, IReadOnlyList<HistoryOperation> operations)
+    public LinearizationSearch(SequentialModel<TState> model, IReadOnlyList<HistoryOperation> operations, bool guesses)
     {
-        _model = model;
+        (_model, _guesses) = (model, guesses);
         _deepestState = model.Initial;
         (_isPossible, Func<HistoryOperation, object?> likenessOf) = model.Hints(operations);
         _answered = [.. operations.Where(o => o.Status == OperationStatus.Answered).OrderBy(o => o.InvokedIndex)];
@@ -42,6 +46,9 @@ internal sealed class LinearizationSearch<TState>
         _placedAnswered = new PlacedSet(_answered.Length);
         _placedOpen = new PlacedSet(_open.Length);
     }
+
+    /// <summary>Whether the search has guessed. A fault that it then reports is not certain.</summary>
+    public bool HasGuessed { get; private set; }
 
     /// <summary>
     /// Returns null if there is an order; else describes the operations that the longest attempt could not place.
@@ -111,9 +118,11 @@ internal sealed class LinearizationSearch<TState>
             if (_placedAnswered.Contains(i))
                 continue;
             bound = Math.Min(bound, _answered[i].AnsweredIndex);
-            if (!_model.ChangesNothing(_answered[i])
+            bool isCertain = _model.ChangesNothing(_answered[i]);
+            if (!(isCertain || _guesses)
                 || !_model.TryStep(state, _answered[i], out TState next) || !next.Equals(state))
                 continue;
+            HasGuessed |= !isCertain;
             Place(i);
             any = true;
         }

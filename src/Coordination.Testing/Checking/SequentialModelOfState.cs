@@ -18,9 +18,9 @@ public abstract class SequentialModel<TState> : SequentialModel
     public abstract bool TryStep(TState state, HistoryOperation operation, out TState next);
 
     /// <summary>
-    /// Returns whether an answered operation changes no state in which it gives its answer, as a read or a refused
-    /// write. A write of the value that happens to be there is not such an operation. Default: false. True makes the
-    /// search fast if many operations overlap. A wrong true makes the check refuse correct histories.
+    /// Returns whether an answered operation never changes the state, such as a read or a refused write. A write of the
+    /// value that happens to be there is not such an operation. Default: false. True lets the search prove a fault
+    /// quickly if many operations overlap. A wrong true makes the check refuse correct histories.
     /// </summary>
     public virtual bool ChangesNothing(HistoryOperation operation) => false;
 
@@ -34,8 +34,14 @@ public abstract class SequentialModel<TState> : SequentialModel
         static (_, _) => true;
 
     /// <inheritdoc />
-    public sealed override string? FindFault(IReadOnlyList<HistoryOperation> operations) =>
-        new LinearizationSearch<TState>(this, operations).FindFault();
+    public sealed override string? FindFault(IReadOnlyList<HistoryOperation> operations)
+    {
+        var quick = new LinearizationSearch<TState>(this, operations, guesses: true);
+        string? fault = quick.FindFault();
+        return fault is not null && quick.HasGuessed
+            ? new LinearizationSearch<TState>(this, operations, guesses: false).FindFault()
+            : fault;
+    }
 
     /// <summary>
     /// Returns the <see cref="Possibilities"/>, and a key for each open operation; null for none. If two have equal

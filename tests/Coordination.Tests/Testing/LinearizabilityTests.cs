@@ -55,6 +55,23 @@ public sealed class LinearizabilityTests
     }
 
     [Fact]
+    public void Many_overlapping_reads_of_a_model_that_does_not_tell_them_are_not_tried_in_each_order()
+    {
+        var history = new History(TimeProvider.System);
+        HistoryOperation write = history.Invoke("w", "r", new PlainRegisterModel.Write(1));
+        HistoryOperation[] reads =
+            [.. Enumerable.Range(0, 16).Select(i => history.Invoke($"r{i}", "r", new PlainRegisterModel.Read()))];
+        write.Answer(null);
+        for (int i = 0; i < reads.Length; i++)
+            reads[i].Answer(i == 0 ? 0 : 1);
+        var model = new PlainRegisterModel();
+
+        Assert.Null(model.FindFault(history.Operations));
+
+        Assert.InRange(model.Steps, reads.Length, 20 * reads.Length);
+    }
+
+    [Fact]
     public void A_read_that_goes_back_in_time_is_named()
     {
         var history = new History(TimeProvider.System);

@@ -9,10 +9,13 @@ internal sealed class PlainRegisterModel : SequentialModel<int>
 
     public override int Initial => 0;
 
+    public int Steps { get; private set; }
+
     public override bool Covers(HistoryOperation operation) => operation.Input is Write or Read;
 
     public override bool TryStep(int state, HistoryOperation operation, out int next)
     {
+        Steps++;
         next = operation.Input is Write write ? write.Value : state;
         return operation.Output is not int seen || seen == state;
     }

@@ -6,7 +6,7 @@ namespace Coordination.Crush;
 /// </summary>
 /// <remarks>
 /// As in Ceph, the trees of device classes cannot be made if a uniform bucket holds a bucket, or a device with a class.
-/// An operation is refused if a rule would lose its start in that way.
+/// <see cref="ToMap"/> refuses the result if a rule has lost its start in that way.
 /// </remarks>
 /// <example><code>
 /// CrushMap larger = map.Edit()
@@ -16,12 +16,18 @@ namespace Coordination.Crush;
 /// </code></example>
 public sealed class CrushMapEditor
 {
+    private readonly RuleStarts _starts = new();
     private MapDraft _draft;
 
     internal CrushMapEditor(MapDraft draft) => _draft = draft;
 
     /// <summary>Returns a map with all changes so far.</summary>
-    public CrushMap ToMap() => new(new MapDraft(_draft));
+    /// <exception cref="CrushEditException">A rule has lost its start. Further edits can bring it back.</exception>
+    public CrushMap ToMap()
+    {
+        _starts.Check(_draft);
+        return new CrushMap(new MapDraft(_draft));
+    }
 
     /// <summary>Adds a device to the lowest of the named buckets. Missing buckets are made.</summary>
     /// <param name="id">The device's id, from 0.</param>
@@ -233,7 +239,7 @@ public sealed class CrushMapEditor
         Apply(draft => RuleTemplates.AddSimple(draft, name, root, failureDomain, indep, deviceClass));
 
     /// <summary>Removes a rule. Its id becomes free.</summary>
-    /// <exception cref="CrushEditException">The rule does not exist, or another would lose its start.</exception>
+    /// <exception cref="CrushEditException">The rule does not exist.</exception>
     public CrushMapEditor RemoveRule(string name) => Apply(draft =>
     {
         if (!draft.RuleNames.TryGetId(name, out int id))
@@ -275,7 +281,7 @@ public sealed class CrushMapEditor
         change(draft);
         if (HierarchyCheck.FindProblem(draft) is { } problem)
             throw new CrushEditException(problem.What);
-        RuleStarts.CheckKept(_draft, draft);
+        _starts.Note(_draft, draft);
         _draft = draft;
         return this;
     }

@@ -1,29 +1,43 @@
 namespace Coordination.Crush;
 
 /// <summary>
-/// Keeps the buckets from which rules start. As in Ceph, <see cref="ClassShadows"/> stops silently at a uniform bucket.
-/// A rule that takes one of the missing shadows would place nothing.
+/// Notes the buckets that rules have lost as their starts. As in Ceph, <see cref="ClassShadows"/> stops silently at a
+/// uniform bucket. A rule that takes one of the missing shadows would place nothing. A later edit may bring it back.
 /// </summary>
-internal static class RuleStarts
+/// <remarks>A start that was missing before all edits is ignored, so that such a map can be mended.</remarks>
+internal sealed class RuleStarts
 {
-    /// <remarks>A start that was missing before is ignored, so that such a map can be mended.</remarks>
-    /// <exception cref="CrushEditException">An edit has removed a bucket from which a rule starts.</exception>
-    public static void CheckKept(MapDraft before, MapDraft after)
+    private readonly Dictionary<int, string> _lost = []; // The names by the ids.
+
+    /// <summary>Notes the starts that an edit has taken away.</summary>
+    public void Note(MapDraft before, MapDraft after)
     {
-        for (int id = 0; id < after.Rules.Count; id++)
+        foreach ((_, int start) in StartsOf(after))
         {
-            foreach (RuleStep step in after.Rules[id] is { } rule ? rule.Steps : [])
-            {
-                if (step.Op != RuleOp.Take || !IsLost(before, after, step.Arg1))
-                    continue;
-                throw new CrushEditException(
-                    $"Rule '{after.RuleNames[id]}' would lose its start '{before.ItemNames[step.Arg1]}', and place "
-                    + "nothing there. Device classes need buckets that are not uniform.");
-            }
+            if (before.Find(start) is not null && before.IsShadow(start) && before.ItemNames[start] is { } name
+                && !Has(after, start, name))
+                _lost.TryAdd(start, name);
         }
     }
 
-    // A bucket that the same edit makes can get the id of a lost shadow.
-    private static bool IsLost(MapDraft before, MapDraft after, int start) => before.Find(start) is not null
-        && (after.Find(start) is null || (before.IsShadow(start) && !after.IsShadow(start)));
+    /// <exception cref="CrushEditException">A rule starts from a bucket that is still lost.</exception>
+    public void Check(MapDraft draft)
+    {
+        foreach ((int rule, int start) in StartsOf(draft))
+        {
+            if (!_lost.TryGetValue(start, out string? name) || Has(draft, start, name))
+                continue;
+            throw new CrushEditException(
+                $"Rule '{draft.RuleNames[rule]}' would lose its start '{name}', and place nothing there. "
+                + "Device classes need buckets that are not uniform.");
+        }
+    }
+
+    // A new bucket, or its shadow, can get the id of a lost one.
+    private static bool Has(MapDraft draft, int id, string name) =>
+        draft.Find(id) is not null && draft.ItemNames[id] == name;
+
+    private static IEnumerable<(int Rule, int Start)> StartsOf(MapDraft draft) =>
+        Enumerable.Range(0, draft.Rules.Count).SelectMany(id => (draft.Rules[id]?.Steps.ToArray() ?? [])
+            .Where(static step => step.Op == RuleOp.Take).Select(step => (id, step.Arg1)));
 }

@@ -20,15 +20,29 @@ public sealed class LostShadowTests
     public static TheoryData<string> EditNames => [.. Edits.Keys];
 
     [Theory, MemberData(nameof(EditNames))]
-    public void An_edit_is_refused_if_a_rule_would_lose_its_start(string edit)
+    public void A_map_is_refused_if_a_rule_has_lost_its_start(string edit)
     {
-        CrushMap map = MakeMap();
-        CrushMapEditor editor = map.Edit();
+        CrushMapEditor editor = MakeMap().Edit();
+        Edits[edit](editor);
 
-        var refusal = Assert.Throws<CrushEditException>(() => Edits[edit](editor));
+        var refusal = Assert.Throws<CrushEditException>(editor.ToMap);
 
         Assert.Contains("Rule 'fast' would lose its start 'default~ssd'", refusal.Message, StringComparison.Ordinal);
-        Assert.Equal(CrushBinary.Encode(map), CrushBinary.Encode(editor.ToMap()));
+        Assert.Null(editor.RemoveRule("fast").ToMap().FindBucket("default~ssd"));
+    }
+
+    [Fact]
+    public void A_later_edit_can_bring_the_start_back()
+    {
+        CrushMap map = new CrushMapBuilder("host", "root")
+            .Add("root", "default", root => root
+                .Add("host", "new", host => host.Device(0, deviceClass: "ssd"))
+                .Add("host", "old", host => host.Device(1), BucketAlgorithm.Uniform))
+            .ReplicatedRule("fast", "default", "host", "ssd").Build();
+
+        CrushMap edited = map.Edit().SetDeviceClass("osd.1", "ssd").Move("osd.1", ("host", "new")).ToMap();
+
+        Assert.Equal("default~ssd", edited.ItemNames[edited.FindRule(0)?.Steps[0].Arg1 ?? 0]);
     }
 
     [Theory, MemberData(nameof(EditNames))]
@@ -66,7 +80,7 @@ public sealed class LostShadowTests
         CrushMapEditor editor = CrushBinary.Decode(encoded).Edit();
 
         var refusal = Assert.Throws<CrushEditException>(
-            () => editor.Move("osd.0", ("host", "h"), ("rack", "r"), ("root", "default")));
+            () => editor.Move("osd.0", ("host", "h"), ("rack", "r"), ("root", "default")).ToMap());
 
         Assert.Contains("'default~ssd'", refusal.Message, StringComparison.Ordinal);
     }

@@ -90,6 +90,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
         lock (_sync)
         {
             _standing = Standing.Followed;
+            Entry[] asked = [.. _entries.Values.Where(static entry => entry.IsInspected && !entry.HasEndedByList)];
             foreach (Entry entry in _entries.Values)
             {
                 entry.IsOutdated |= hasMoved;
@@ -114,13 +115,18 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
                 confirmed.AddRange(Note(container.Id, entry, known));
             }
 
-            doubtful.InsertRange(0, missing); // Their removal must not wait behind inspections that hang.
-            doubtful.RemoveAll(id => _entries[id].IsInspected);
+            foreach (Entry ended in asked.Where(static entry => entry.HasEndedByList))
+                ended.Version = ++_lastVersion; // The answer that is under way may be from before its end.
+            doubtful = ToInspect([.. missing, .. doubtful]);
         }
 
         records.Push(confirmed);
         return doubtful;
     }
+
+    // Ended containers come first: their removal must not wait behind inspections that hang. The caller has the lock.
+    private List<string> ToInspect(List<string> doubtful) =>
+        [.. doubtful.Where(id => !_entries[id].IsInspected).OrderBy(id => !_entries[id].HasEndedByList)];
 
     /// <summary>Begins an inspection. Returns what <see cref="TryTake"/> wants to know.</summary>
     public long BeginInspection(string id)

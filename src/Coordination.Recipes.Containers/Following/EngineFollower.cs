@@ -16,7 +16,7 @@ namespace Coordination.Recipes.Containers.Following;
 /// <param name="options">The times.</param>
 /// <param name="clock">The clock.</param>
 /// <param name="logger">The log.</param>
-/// <param name="synced">Called after each list, when each container in doubt is inspected or overdue.</param>
+/// <param name="synced">Called after each list, when each container in doubt is inspected, or the next is due.</param>
 /// <param name="lost">Called when the engine is lost.</param>
 internal sealed partial class EngineFollower(
     IContainerEngine engine, ContainerTable table, ContainerRegistrationOptions options, TimeProvider clock,
@@ -183,8 +183,7 @@ internal sealed partial class EngineFollower(
         long listedAt = clock.GetTimestamp();
         await _grace.EndAsync().ConfigureAwait(false);
         var doubtful = new ConcurrentQueue<string>(table.Take(listed, version, clock.GetUtcNow()));
-        await Task.WhenAll(Enumerable.Range(0, MostInspections).Select(_ => InspectEachAsync(doubtful, connection)))
-            .ConfigureAwait(false);
+        await InspectUntilNextListAsync(doubtful, connection).ConfigureAwait(false);
         connection.ThrowIfCancellationRequested(); // Else some inspections have been given up.
         if (!_isSynced)
             Log.Followed(logger, listed.Count);
@@ -194,22 +193,34 @@ internal sealed partial class EngineFollower(
     }
 
     /// <summary>
-    /// One of several loops over the same queue. An inspection is overdue after the engine's time-out. It then goes on
-    /// by itself, and later lists leave its container out until it has ended.
+    /// Inspects containers until all are done, or until the next list is due. Inspections that have begun then go on,
+    /// and later lists leave their containers out. The next list finds the other containers in doubt again.
     /// </summary>
-    private async Task InspectEachAsync(ConcurrentQueue<string> ids, CancellationToken connection)
+    private async Task InspectUntilNextListAsync(ConcurrentQueue<string> ids, CancellationToken connection)
     {
-        while (ids.TryDequeue(out string? id))
+        var over = new Completion<bool>(WorkScheduler.For(clock));
+        using ITimer due = clock.CreateOwnTimer(
+            _ => over.TrySetResult(false), state: null, options.ResyncInterval, Timeout.InfiniteTimeSpan);
+        _inspections.Add(InspectAllAsync());
+        await over.Task.ConfigureAwait(false);
+        ids.Clear();
+
+        async Task InspectAllAsync()
         {
-            var over = new Completion<bool>(WorkScheduler.For(clock));
-            using ITimer overdue = clock.CreateOwnTimer(
-                _ => over.TrySetResult(false), state: null, options.EngineTimeout, Timeout.InfiniteTimeSpan);
-            _inspections.Add(InspectAsync(id, connection, over));
-            await over.Task.ConfigureAwait(false);
+            await Task.WhenAll(Enumerable.Range(0, MostInspections).Select(_ => InspectEachAsync(ids, connection)))
+                .ConfigureAwait(false);
+            over.TrySetResult(true);
         }
     }
 
-    private async Task InspectAsync(string id, CancellationToken connection, Completion<bool>? over = null)
+    /// <summary>One of several loops over the same queue. A container whose inspection hangs holds only one.</summary>
+    private async Task InspectEachAsync(ConcurrentQueue<string> ids, CancellationToken connection)
+    {
+        while (ids.TryDequeue(out string? id))
+            await InspectAsync(id, connection).ConfigureAwait(false);
+    }
+
+    private async Task InspectAsync(string id, CancellationToken connection)
     {
         try
         {
@@ -228,10 +239,6 @@ internal sealed partial class EngineFollower(
             table.GiveUpInspection(id);
             if (!connection.IsCancellationRequested)
                 Log.InspectionFailed(logger, TraceOf(failure), id, LoggedReason.Of(failure));
-        }
-        finally
-        {
-            over?.TrySetResult(true);
         }
     }
 }

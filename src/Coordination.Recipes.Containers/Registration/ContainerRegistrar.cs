@@ -109,7 +109,7 @@ public sealed partial class ContainerRegistrar : IAsyncDisposable
     /// </summary>
     /// <param name="client">The client. The registrations are ephemeral znodes of its session.</param>
     /// <param name="engine">The engine. The registrar does not dispose it.</param>
-    /// <param name="options">The options, read by this call; null for the defaults.</param>
+    /// <param name="options">The options. They must not be changed afterwards. Null for the defaults.</param>
     /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">An option is out of range.</exception>
     public static ContainerRegistrar Start(
         ICoordinationClient client, IContainerEngine engine, ContainerRegistrationOptions? options = null) =>
@@ -118,7 +118,7 @@ public sealed partial class ContainerRegistrar : IAsyncDisposable
     /// <summary>Waits until all containers of the engine have been registered for the first time.</summary>
     /// <remarks>
     /// It does not wait for a container whose inspection fails, or takes longer than
-    /// <see cref="ContainerRegistrationOptions.EngineTimeout"/>. That container is registered when the engine answers.
+    /// <see cref="ContainerRegistrationOptions.ResyncInterval"/>. That container is registered when the engine answers.
     /// </remarks>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     /// <exception cref="InvalidOperationException">The registrar has ended before.</exception>

@@ -43,7 +43,6 @@ public sealed class ContainerRegistrationOptions
 
     /// <summary>
     /// The time without an answer after which a connected engine counts as lost, from 100 ms to 10 min. Default: 3 s.
-    /// A comparison with the engine's list also waits no longer for one inspection.
     /// </summary>
     public TimeSpan EngineTimeout { get; set; } = TimeSpan.FromSeconds(3);
 

@@ -62,7 +62,9 @@ public sealed class HungInspectionTests
         world.Engine.Run("web-2");
 
         await using var registrar = ContainerRegistrar.Start(world.Client, hanging.Engine, AgentWorld.OptionsFor("h1"));
-        await world.PassAsync(1.5);
+        await world.PassAsync(1.5); // Longer than the engine's time-out.
+        Assert.Equal(ContainerRegistrarState.Starting, registrar.State);
+        await world.PassAsync(1);
 
         Assert.Equal((ContainerRegistrarState.Following, 1), (registrar.State, registrar.Count));
     });
@@ -84,5 +86,22 @@ public sealed class HungInspectionTests
 
         Assert.Equal("", await world.DifferenceAsync());
         Assert.Equal(1, world.Engine.InspectionCount);
+    });
+
+    [Fact]
+    public Task A_late_answer_does_not_overrule_a_newer_list() => AgentWorld.RunAsync(async world =>
+    {
+        string id = world.Engine.Run("web-1");
+        int legs = 0; // The second one is the way back of the first inspection.
+        world.Engine.Latency = () => TimeSpan.FromMilliseconds(
+            world.Engine.InspectionCount > 0 && ++legs == 2 ? 5_000 : 1);
+        await using ContainerRegistrar registrar = world.Start();
+        await world.PassAsync(1);
+
+        world.Engine.LosesEvents = true;
+        world.Engine.Die(id);
+        await world.PassAsync(4.5);
+
+        Assert.Empty(await world.RegisteredAsync());
     });
 }

@@ -8,8 +8,8 @@ public sealed partial class TcpBalancer
     private static partial class Log
     {
         [LoggerMessage(BalancerEventIds.WaitsForInstances, LogLevel.Information,
-            "The balancer on {EndPoint} waits for the instances of {Service}. It refuses clients until the ensemble "
-            + "has named them.")]
+            "The balancer on {EndPoint} waits for the instances of {Service}. It refuses clients until it knows "
+            + "the instances and has checked each.")]
         public static partial void WaitsForInstances(ILogger logger, IPEndPoint endPoint, string service);
 
         [LoggerMessage(BalancerEventIds.Listening, LogLevel.Information, "The balancer listens on {EndPoint}.")]

@@ -5,8 +5,8 @@ namespace Coordination.Recipes.VirtualIp.Balancing.Choosing;
 /// hashes of the client lead to others, in the same order each time.
 /// </summary>
 /// <remarks>
-/// A map can be costly to build, and the servers are set after each result of a first check. So the map is built when a
-/// client needs it, and only if the servers or their weights have changed.
+/// A map can be costly to build, and the servers are set whenever one of them goes up or down. So the map is built when
+/// a client needs it, and only if the servers or their weights have changed.
 /// </remarks>
 internal sealed class HashChoice(IServerMap map) : IServerChoice
 {

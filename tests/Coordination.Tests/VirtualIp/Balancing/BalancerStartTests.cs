@@ -64,16 +64,17 @@ public sealed class BalancerStartTests
     }
 
     [Fact]
-    public async Task Of_two_balancers_that_wait_with_the_same_port_one_fails()
+    public async Task A_port_that_is_taken_during_the_wait_fails_the_start()
     {
-        Task<TcpBalancer>[] both = [StartAsync(), StartAsync()];
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux lets a socket have a port that another has bound.");
+        Task<TcpBalancer> starting = StartAsync();
+        using var other = new TcpListener(_endPoint);
+        other.Start();
 
         _checked.SetResult(false);
-        var refused = await Assert.ThrowsAsync<SocketException>(() => Task.WhenAll(both));
 
+        var refused = await Assert.ThrowsAsync<SocketException>(() => starting);
         Assert.Equal(SocketError.AddressAlreadyInUse, refused.SocketErrorCode);
-        foreach (Task<TcpBalancer> started in both.Where(static one => one.IsCompletedSuccessfully))
-            await (await started).DisposeAsync();
     }
 
     private Task<TcpBalancer> StartAsync() => TcpBalancer.StartAsync(

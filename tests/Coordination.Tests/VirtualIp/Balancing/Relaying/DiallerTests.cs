@@ -38,10 +38,12 @@ public sealed class DiallerTests : IDisposable
         Task<Socket?> dialling = DialAsync();
         using Socket served = _server.AcceptSocket();
 
+        bool wasFull = full.IsFull;
         _clock.Advance(TimeSpan.FromMinutes(1));
         full.Dispose();
 
         using Socket? dialled = await dialling;
+        Assert.True(wasFull);
         Assert.NotNull(dialled);
     }
 

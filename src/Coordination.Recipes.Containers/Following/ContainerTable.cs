@@ -13,6 +13,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
     private readonly Lock _sync = new();
     private readonly Dictionary<string, Entry> _entries = [];
     private Standing _standing = Standing.Starting;
+    private long _inspections;
     private long _lastVersion;
 
     /// <summary>What is known of the engine.</summary>
@@ -124,9 +125,13 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
         return doubtful;
     }
 
-    // Ended containers come first: their removal must not wait behind inspections that hang. The caller has the lock.
+    // Nothing may wait for ever behind inspections that hang. So ended containers come first, and then those that have
+    // waited longest. The caller has the lock.
     private List<string> ToInspect(List<string> doubtful) =>
-        [.. doubtful.Where(id => !_entries[id].IsInspected).OrderBy(id => !_entries[id].HasEndedByList)];
+    [
+        .. doubtful.Where(id => !_entries[id].IsInspected)
+            .OrderBy(id => (!_entries[id].HasEndedByList, _entries[id].LastInspection)),
+    ];
 
     /// <summary>Begins an inspection. Returns what <see cref="TryTake"/> wants to know.</summary>
     public long BeginInspection(string id)
@@ -134,7 +139,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
         lock (_sync)
         {
             Entry entry = Find(id);
-            entry.IsInspected = true;
+            (entry.IsInspected, entry.LastInspection) = (true, ++_inspections);
             return entry.Version;
         }
     }
@@ -296,6 +301,9 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
         /// Whether the last list did not show the container as running or paused, and nothing newer is known.
         /// </summary>
         public bool HasEndedByList { get; set; }
+
+        /// <summary>The number of its last inspection among all inspections; 0 if it has had none.</summary>
+        public long LastInspection { get; set; }
 
         /// <summary>Whether an inspection is under way.</summary>
         public bool IsInspected { get; set; }

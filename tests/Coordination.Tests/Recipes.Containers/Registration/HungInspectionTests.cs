@@ -70,6 +70,22 @@ public sealed class HungInspectionTests
     });
 
     [Fact]
+    public Task Inspections_that_hang_again_and_again_keep_no_container_out() => AgentWorld.RunAsync(async world =>
+    {
+        var hanging = HangingEngine.Before(world.Engine);
+        for (int i = 0; i < 100; i++)
+            hanging.HungIds.Add(world.Engine.Run($"web-{i:D3}"));
+        string healthy = world.Engine.Run("web-last");
+        ContainerRegistrationOptions options = AgentWorld.OptionsFor("h1");
+        options.ResyncInterval = TimeSpan.FromSeconds(50);
+
+        await using var registrar = ContainerRegistrar.Start(world.Client, hanging.Engine, options);
+        await world.PassAsync(8 * 50);
+
+        Assert.Equal(healthy, Assert.Single(await world.RegisteredAsync()).Id);
+    });
+
+    [Fact]
     public Task An_answer_counts_although_the_list_no_longer_waits_for_it() => AgentWorld.RunAsync(async world =>
     {
         world.Engine.Run("web-1");

@@ -22,7 +22,7 @@ public sealed class CrushMapEditor
     internal CrushMapEditor(MapDraft draft) => _draft = draft;
 
     /// <summary>Returns a map with all changes so far.</summary>
-    /// <exception cref="CrushEditException">A rule has lost its start. Further edits can bring it back.</exception>
+    /// <exception cref="CrushEditException">A rule has lost its start. The editor can still be used.</exception>
     public CrushMap ToMap()
     {
         _starts.Check(_draft);

@@ -2,7 +2,8 @@ namespace Coordination.Crush;
 
 /// <summary>
 /// Notes the buckets that rules have lost as their starts. As in Ceph, <see cref="ClassShadows"/> stops silently at a
-/// uniform bucket. A rule that takes one of the missing shadows would place nothing. A later edit may bring it back.
+/// uniform bucket. A rule that takes one of the missing shadows would place nothing. A later edit may bring it back
+/// with the same id.
 /// </summary>
 /// <remarks>A start that was missing before all edits is ignored, so that such a map can be mended.</remarks>
 internal sealed class RuleStarts
@@ -12,7 +13,10 @@ internal sealed class RuleStarts
     /// <summary>Notes the starts that an edit has taken away.</summary>
     public void Note(MapDraft before, MapDraft after)
     {
-        foreach ((_, int start) in StartsOf(after))
+        HashSet<int> starts = [.. StartsOf(after).Select(static one => one.Start)];
+        foreach (int unused in _lost.Keys.Except(starts).ToArray())
+            _lost.Remove(unused); // A later rule may take another bucket with this id.
+        foreach (int start in starts)
         {
             if (before.Find(start) is not null && before.IsShadow(start) && before.ItemNames[start] is { } name
                 && !Has(after, start, name))
@@ -29,7 +33,7 @@ internal sealed class RuleStarts
                 continue;
             throw new CrushEditException(
                 $"Rule '{draft.RuleNames[rule]}' would lose its start '{name}', and place nothing there. "
-                + "Device classes need buckets that are not uniform.");
+                + "Device classes need buckets that are not uniform. If they have them again, add the rule anew.");
         }
     }
 

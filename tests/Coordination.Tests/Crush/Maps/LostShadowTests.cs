@@ -56,6 +56,21 @@ public sealed class LostShadowTests
     }
 
     [Fact]
+    public void A_new_rule_may_take_a_bucket_with_the_id_of_a_lost_start()
+    {
+        CrushMap map = MakeMap();
+        int lost = map.FindRule(0)?.Steps[0].Arg1 ?? 0;
+        CrushMapEditor editor = map.Edit().SetDeviceClass("osd.1", "ssd").RemoveRule("fast");
+        for (int i = 0; i < -lost; i++)
+            editor.AddBucket($"more{i}", "root");
+        string heir = Assert.IsType<string>(editor.ToMap().ItemNames[lost]);
+
+        CrushMap edited = editor.AddReplicatedRule("new", heir, "host").ToMap();
+
+        Assert.Equal(lost, edited.FindRule(0)?.Steps[0].Arg1);
+    }
+
+    [Fact]
     public void A_map_whose_rule_has_no_start_can_still_be_edited()
     {
         var rule = new Rule(RuleKind.Replicated, new(RuleOp.Take, -99), new(RuleOp.Emit));

@@ -66,7 +66,9 @@ public sealed class BalancerStartTests
     [Fact]
     public async Task A_port_that_is_taken_during_the_wait_fails_the_start()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux lets a socket have a port that another has bound.");
+        // Only Linux lets a socket have a port that another has bound.
+        if (!OperatingSystem.IsLinux())
+            throw TestPlatform.Needs("Linux");
         Task<TcpBalancer> starting = StartAsync();
         using var other = new TcpListener(_endPoint);
         other.Start();

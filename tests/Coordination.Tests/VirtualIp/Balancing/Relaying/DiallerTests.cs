@@ -26,7 +26,9 @@ public sealed class DiallerTests : IDisposable
     [Fact]
     public async Task A_connection_that_the_server_took_in_time_outlasts_a_full_pool()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux tells the state of a connection.");
+        // Only Linux tells the state of a connection.
+        if (!OperatingSystem.IsLinux())
+            throw TestPlatform.Needs("Linux");
         if (OwnProcess.Told is null)
         {
             await OwnProcess.RunAsync([""], Token);
@@ -50,7 +52,9 @@ public sealed class DiallerTests : IDisposable
     [Fact]
     public async Task A_server_that_does_not_answer_is_given_up()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Linux ignores a client for which the backlog has no room.");
+        // Linux ignores a client for which the backlog has no room.
+        if (!OperatingSystem.IsLinux())
+            throw TestPlatform.Needs("Linux");
         _server.Start(backlog: 0);
         await _client.ConnectAsync(_server.LocalEndpoint, Token);
         Assert.True(_server.Server.Poll(Timeout.InfiniteTimeSpan, SelectMode.SelectRead));

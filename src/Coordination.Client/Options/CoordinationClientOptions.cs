@@ -121,8 +121,8 @@ public sealed class CoordinationClientOptions
     internal RequestNumbering Numbering { get; set; } = new();
 
     /// <summary>
-    /// Draws the jitter of reconnects, by one caller at a time. Null, the default, is
-    /// <see cref="System.Random.Shared"/>.
+    /// Draws the jitter of reconnects, and the first xid in a session that is taken up, by one caller at a time. Do not
+    /// give two clients the same seed. Null, the default, is <see cref="System.Random.Shared"/>.
     /// </summary>
     public Random? Random { get; set; }
 

@@ -19,8 +19,8 @@ public abstract class SequentialModel<TState> : SequentialModel
 
     /// <summary>
     /// Returns whether an answered operation never changes the state, such as a read or a refused write. A write of the
-    /// value that happens to be there is not such an operation. Default: false. True lets the search prove a fault
-    /// quickly if many operations overlap. A wrong true makes the check refuse correct histories.
+    /// value that happens to be there is not such an operation. Default: false. True keeps the exact search
+    /// fast if many operations overlap. A wrong true makes the check refuse correct histories.
     /// </summary>
     public virtual bool ChangesNothing(HistoryOperation operation) => false;
 

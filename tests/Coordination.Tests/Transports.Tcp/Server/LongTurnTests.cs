@@ -23,23 +23,22 @@ public sealed class LongTurnTests
             RequestEncoder.Write(frames, WireDialect.Apache, new RequestHeader(xid, 0), count);
         await client.SendAsync(frames.WrittenMemory);
 
-        // The server is held before the last request, so this answer has left after an earlier turn.
+        // The server cannot come to the last request before the release. So this answer has left after a turn.
         Assert.Equal(1, (await client.ReadHeaderAsync()).Xid);
-        await time.Held.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
         time.Release();
         for (int xid = 2; xid <= Requests; xid++)
             Assert.Equal(xid, (await client.ReadHeaderAsync()).Xid);
+        Assert.True(time.HasHeld);
     }
 
     /// <summary>After it has begun, 11 ms pass between two looks, and the hundredth look waits.</summary>
     private sealed class CostlyTime : TimeProvider, IDisposable
     {
-        private readonly TaskCompletionSource _held = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private readonly ManualResetEventSlim _released = new();
         private volatile bool _hasBegun;
         private int _looks;
 
-        public Task Held => _held.Task;
+        public bool HasHeld => Volatile.Read(ref _looks) >= Requests / 2;
 
         public override long TimestampFrequency => 1_000;
 
@@ -55,11 +54,7 @@ public sealed class LongTurnTests
         {
             int looks = _hasBegun ? Interlocked.Increment(ref _looks) : 0;
             if (looks == Requests / 2)
-            {
-                _held.SetResult();
                 _released.Wait();
-            }
-
             return 1 + (11L * looks);
         }
 

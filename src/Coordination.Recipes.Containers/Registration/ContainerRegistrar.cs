@@ -118,7 +118,7 @@ public sealed partial class ContainerRegistrar : IAsyncDisposable
     /// <summary>Waits until all containers of the engine have been registered for the first time.</summary>
     /// <remarks>
     /// It waits for all inspections together no longer than <see cref="ContainerRegistrationOptions.ResyncInterval"/>.
-    /// A container whose inspection fails or is late is registered when the engine answers.
+    /// If an inspection fails or is late, its container is registered when the engine answers.
     /// </remarks>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     /// <exception cref="InvalidOperationException">The registrar has ended before.</exception>

@@ -1,6 +1,6 @@
 namespace Coordination.Recipes.WaitingLine;
 
-/// <summary>Refuses contenders whose sequence numbers no longer tell who has entered first.</summary>
+/// <summary>Refuses a contender if sequence numbers no longer show the order of entry.</summary>
 /// <remarks>
 /// <para>Apache ZooKeeper counts the creates below a znode, and stops at 2³¹ − 1 (<c>DataTree.createNode</c>). Every
 /// later create gets that number. If creates overlap, the later ones get numbers from −2³¹ upwards, and these repeat

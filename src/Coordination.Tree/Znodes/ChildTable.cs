@@ -14,7 +14,7 @@ namespace Coordination.Tree.Znodes;
 /// batches: see <see cref="WaitingChildren"/>.</para>
 /// <para>Some names have equal hashes for every seed. Adding them would take quadratic time, also at each load of a
 /// snapshot. The hash cannot change, as stored digests depend on it. So once a part is crowded, all later children go
-/// into a dictionary, whose hash the runtime keys at random if it meets such names.</para>
+/// into a dictionary. The runtime protects its dictionaries against such names.</para>
 /// </remarks>
 internal sealed class ChildTable
 {

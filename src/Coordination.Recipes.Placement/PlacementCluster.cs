@@ -44,6 +44,8 @@ public sealed class PlacementCluster
 
     internal PlacementPaths Paths { get; }
 
+    internal TimeProvider Clock => _client.TimeProvider;
+
     /// <summary>Writes the first map. If there is a map already, it stays.</summary>
     /// <returns>Whether this call wrote it.</returns>
     /// <exception cref="ArgumentException">

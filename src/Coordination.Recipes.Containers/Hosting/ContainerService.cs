@@ -1,3 +1,4 @@
+using Coordination.Recipes.Internal;
 using Microsoft.Extensions.Hosting;
 
 namespace Coordination.Recipes.Containers.Hosting;
@@ -8,10 +9,14 @@ namespace Coordination.Recipes.Containers.Hosting;
 /// </summary>
 /// <typeparam name="TWork">The registrar or the runner.</typeparam>
 /// <param name="name">What the work is called in an error.</param>
+/// <param name="findClient">Returns the client, when the host starts.</param>
 /// <param name="start">Starts the work.</param>
-internal sealed class ContainerService<TWork>(string name, Func<TWork> start) : IHostedService
+internal sealed class ContainerService<TWork>(
+    string name, Func<ICoordinationClient> findClient, Func<ICoordinationClient, TWork> start) : IHostedService
     where TWork : class, IAsyncDisposable
 {
+    private TimeProvider _clock = TimeProvider.System;
+
     public TWork Work => Started ?? throw new InvalidOperationException(
         $"The {name} of containers has not started yet: it does when the host starts.");
 
@@ -20,16 +25,13 @@ internal sealed class ContainerService<TWork>(string name, Func<TWork> start) : 
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        Started = start();
+        ICoordinationClient client = findClient();
+        _clock = client.TimeProvider;
+        Started = start(client);
         return Task.CompletedTask;
     }
 
-    // Waits as long as the host allows. After that registrations go with the session. Containers run on in any case.
-    public async Task StopAsync(CancellationToken cancellationToken)
-    {
-        if (Started is null)
-            return;
-        await Started.DisposeAsync().AsTask().WaitAsync(cancellationToken)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
+    // Without an answer, registrations go with the session. Containers run on in any case.
+    public Task StopAsync(CancellationToken cancellationToken) => Started is null
+        ? Task.CompletedTask : Farewell.WaitAsync(Started.DisposeAsync().AsTask(), _clock, cancellationToken);
 }

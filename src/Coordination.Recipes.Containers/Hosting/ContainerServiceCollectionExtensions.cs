@@ -1,3 +1,4 @@
+using Coordination;
 using Coordination.Recipes.Containers.Engines;
 using Coordination.Recipes.Containers.Hosting;
 using Coordination.Recipes.Containers.Registration;
@@ -39,14 +40,12 @@ public static class ContainerServiceCollectionExtensions
             .Singleton<IValidateOptions<ContainerRegistrationOptions>, ContainerRegistrationOptionsValidator>());
         if (configure is not null)
             services.Configure(configure);
-        return AddService<ContainerRegistrar>(services, "registrar", provider =>
+        return AddService<ContainerRegistrar>(services, "registrar", clientKey, static (provider, client) =>
         {
             ContainerRegistrationOptions options =
                 provider.GetRequiredService<IOptions<ContainerRegistrationOptions>>().Value;
             options.LoggerFactory ??= provider.GetService<ILoggerFactory>();
-            return ContainerRegistrar.Start(
-                RequiredClient.Of(provider, clientKey, "The registration of containers"),
-                provider.GetRequiredService<IContainerEngine>(), options);
+            return ContainerRegistrar.Start(client, provider.GetRequiredService<IContainerEngine>(), options);
         });
     }
 
@@ -75,13 +74,11 @@ public static class ContainerServiceCollectionExtensions
             .Singleton<IValidateOptions<ContainerRunnerOptions>, ContainerRunnerOptionsValidator>());
         if (configure is not null)
             services.Configure(configure);
-        return AddService<ContainerRunner>(services, "runner", provider =>
+        return AddService<ContainerRunner>(services, "runner", clientKey, static (provider, client) =>
         {
             ContainerRunnerOptions options = provider.GetRequiredService<IOptions<ContainerRunnerOptions>>().Value;
             options.LoggerFactory ??= provider.GetService<ILoggerFactory>();
-            return ContainerRunner.Start(
-                RequiredClient.Of(provider, clientKey, "The runner of containers"),
-                provider.GetRequiredService<IContainerEngine>(), options);
+            return ContainerRunner.Start(client, provider.GetRequiredService<IContainerEngine>(), options);
         });
     }
 
@@ -128,13 +125,16 @@ public static class ContainerServiceCollectionExtensions
     }
 
     private static IServiceCollection AddService<TWork>(
-        IServiceCollection services, string name, Func<IServiceProvider, TWork> start)
+        IServiceCollection services, string name, object? clientKey,
+        Func<IServiceProvider, ICoordinationClient, TWork> start)
         where TWork : class, IAsyncDisposable
     {
         // A host has one engine, whatever uses it.
         services.TryAddSingleton<IContainerEngine>(static provider =>
             new DockerEngine(provider.GetRequiredService<IOptions<ContainerRegistrationOptions>>().Value.Engine));
-        services.AddSingleton(provider => new ContainerService<TWork>(name, () => start(provider)));
+        services.AddSingleton(provider => new ContainerService<TWork>(
+            name, () => RequiredClient.Of(provider, clientKey, $"The {name} of containers"),
+            client => start(provider, client)));
         services.AddSingleton<IHostedService>(
             static provider => provider.GetRequiredService<ContainerService<TWork>>());
         return services.AddSingleton(static provider => provider.GetRequiredService<ContainerService<TWork>>().Work);

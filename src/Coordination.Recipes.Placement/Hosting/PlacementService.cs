@@ -37,17 +37,9 @@ internal sealed class PlacementService(
             _devices.Add(await _member.RegisterAsync(device, cancellationToken).ConfigureAwait(false));
     }
 
-    public async Task StopAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            await LeaveAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
-        }
-        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
-        {
-            // The host has no time to wait for the ensemble. The devices go with the session.
-        }
-    }
+    // Without an answer, the devices go with the session.
+    public Task StopAsync(CancellationToken cancellationToken) =>
+        Farewell.WaitAsync(LeaveAsync(), Cluster.Clock, cancellationToken);
 
     private async Task LeaveAsync()
     {

@@ -1,10 +1,12 @@
 using Coordination.Internal;
 using Coordination.Recipes.Diagnostics;
 using Coordination.Recipes.Election;
+using Coordination.Recipes.Internal;
 using Coordination.Recipes.Snapshots;
 using Coordination.Recipes.VirtualIp.Links;
 using Coordination.Recipes.VirtualIp.Tracking;
 using Coordination.Recipes.WaitingLine;
+using Coordination.Work;
 using Microsoft.Extensions.Logging;
 
 namespace Coordination.Recipes.VirtualIp.Ownership;
@@ -33,6 +35,7 @@ internal sealed partial class TreeArbiter : IArbiter
     private readonly Lock _sync = new();
     private Action<ArbiterNews> _tell = static _ => { };
     private Task _running = Task.CompletedTask;
+    private Task _addressesGone = Task.CompletedTask;
     private Fitness _fitness;
     private TreeTerm? _term;
     private bool _isCandidacyRefused;
@@ -76,11 +79,13 @@ internal sealed partial class TreeArbiter : IArbiter
     // The next renewal of the lifetime adds the new ones.
     public void SetAddresses(IReadOnlyList<VirtualAddress> addresses) => _link.SetAddresses(addresses);
 
+    // Waits until the addresses are gone, and only shortly for the hand-over. That goes on while the session stands.
     public async ValueTask DisposeAsync()
     {
         _link.IsUpChanged -= LookAgain;
         _end.Cancel();
-        await _running.ConfigureAwait(false);
+        await Volatile.Read(ref _addressesGone).ConfigureAwait(false);
+        await Farewell.WaitAsync(_running, _client.TimeProvider, CancellationToken.None).ConfigureAwait(false);
         _link.Dispose();
     }
 
@@ -97,7 +102,8 @@ internal sealed partial class TreeArbiter : IArbiter
         {
             await FollowWishesAsync(_end.Token).ConfigureAwait(false);
         }
-        catch (OperationCanceledException) when (_end.IsCancellationRequested)
+        catch (Exception over) when (
+            over is OperationCanceledException or ObjectDisposedException && _end.IsCancellationRequested)
         {
             // The virtual IP has ended.
         }
@@ -157,12 +163,17 @@ internal sealed partial class TreeArbiter : IArbiter
 
         async Task ServeAsync(Leadership term, CancellationToken ends)
         {
+            // A disposal either sees this term, or the term sees its cancelled token and takes no address.
+            var gone = new Completion<bool>(WorkScheduler.For(_client.TimeProvider));
+            _ = Interlocked.Exchange(ref _addressesGone, gone.Task.AsTask());
             try
             {
-                await OwnAsync(election, term, ends).ConfigureAwait(false);
+                await OwnAsync(election, term, gone, ends).ConfigureAwait(false);
             }
             finally
             {
+                gone.TrySetResult(true);
+
                 // The election reads this for each candidacy. With its own priority, a host that cannot take the
                 // addresses would preempt a healthy owner again and again.
                 options.Priority = _failures.Fault is null ? wish.Priority : 0;
@@ -202,8 +213,9 @@ internal sealed partial class TreeArbiter : IArbiter
         }
     }
 
-    /// <summary>Owns the addresses for one term.</summary>
-    private async Task OwnAsync(LeaderElection election, Leadership leadership, CancellationToken ends)
+    /// <summary>Owns the addresses for one term, and completes <paramref name="gone"/> before the hand-over.</summary>
+    private async Task OwnAsync(
+        LeaderElection election, Leadership leadership, Completion<bool> gone, CancellationToken ends)
     {
         ends.ThrowIfCancellationRequested(); // Another host can lead without this one taking the addresses first.
         OnAdmitted();
@@ -242,6 +254,7 @@ internal sealed partial class TreeArbiter : IArbiter
         }
 
         await addresses.WaitUntilGoneAsync().ConfigureAwait(false);
+        gone.TrySetResult(true);
         await leadership.HandOverAsync(CancellationToken.None).ConfigureAwait(false);
         if (addresses.HasFailed)
             throw new InvalidOperationException(DescribeFailure(addresses));

@@ -211,8 +211,8 @@ public sealed partial class VirtualIpOwner : IAsyncDisposable
     public void Resume() => SetPaused(false);
 
     /// <summary>
-    /// Gives the address up, hands it over if another process is ready, and takes part no more. Then it waits until the
-    /// callbacks have returned, for up to 5 s. Idempotent.
+    /// Gives the address up, hands it over if another process is ready, and takes part no more. It waits 1 s at most
+    /// for an ensemble. Then it waits until the callbacks have returned, for up to 5 s. Idempotent.
     /// </summary>
     public async ValueTask DisposeAsync()
     {

@@ -3,6 +3,7 @@ using Coordination.Recipes.Containers.Hosting;
 using Coordination.Recipes.Containers.Instances;
 using Coordination.Recipes.Containers.Registration;
 using Coordination.Recipes.Containers.Running;
+using Coordination.Testing;
 using Coordination.Tests.Hosting;
 using Coordination.Tests.Recipes.Containers.Running;
 using Coordination.Transports.InMemory;
@@ -62,7 +63,8 @@ public sealed class HostedRegistrarTests
         world.Engine.Run("web-1");
         await world.PassAsync(1);
 
-        Assert.Equal(HealthStatus.Degraded, await CheckAsync(new ContainerRegistrationHealth(Hosted(registrar))));
+        Assert.Equal(
+            HealthStatus.Degraded, await CheckAsync(new ContainerRegistrationHealth(Hosted(world, registrar))));
     });
 
     [Fact]
@@ -71,7 +73,7 @@ public sealed class HostedRegistrarTests
         await using ContainerRegistrar registrar = Start(world);
         await using ContainerRunner runner = world.Start();
         IHealthCheck[] checks =
-            [new ContainerRegistrationHealth(Hosted(registrar)), new ContainerRunnerHealth(Hosted(runner))];
+            [new ContainerRegistrationHealth(Hosted(world, registrar)), new ContainerRunnerHealth(Hosted(world, runner))];
         await world.PassAsync(1);
         Assert.Equal([HealthStatus.Healthy, HealthStatus.Healthy], await Task.WhenAll(checks.Select(CheckAsync)));
 
@@ -100,6 +102,26 @@ public sealed class HostedRegistrarTests
     }
 
     [Fact]
+    public Task A_host_that_is_cut_off_stops_before_its_session_is_lost() => Simulation.RunAsync(1, async simulation =>
+    {
+        simulation.InMemory();
+        await simulation.Spawn("host", async process =>
+        {
+            var world = new RunnerWorld(process);
+            world.Engine.Run("web-1");
+            ContainerService<ContainerRegistrar> registrar = Hosted(world, Start(world));
+            ContainerService<ContainerRunner> runner = Hosted(world, world.Start());
+            await world.PassAsync(1);
+            simulation.Partition(process);
+
+            await registrar.StopAsync(CancellationToken.None);
+            await runner.StopAsync(CancellationToken.None);
+
+            Assert.True(process.Client.Session.IsValid);
+        }).Ended;
+    });
+
+    [Fact]
     public async Task Options_out_of_range_stop_the_start()
     {
         HostApplicationBuilder builder = Hosts.Builder();
@@ -116,10 +138,10 @@ public sealed class HostedRegistrarTests
     private static ContainerRegistrar Start(RunnerWorld world) => ContainerRegistrar.Start(
         world.Client, world.Engine, new ContainerRegistrationOptions { Host = "h1", HostAddress = "10.0.0.1" });
 
-    private static ContainerService<T> Hosted<T>(T work)
+    private static ContainerService<T> Hosted<T>(RunnerWorld world, T work)
         where T : class, IAsyncDisposable
     {
-        var service = new ContainerService<T>("work", () => work);
+        var service = new ContainerService<T>("work", () => world.Client, _ => work);
         Assert.True(service.StartAsync(CancellationToken.None).IsCompletedSuccessfully);
         return service;
     }

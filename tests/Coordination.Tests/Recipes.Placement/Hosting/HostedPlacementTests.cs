@@ -35,8 +35,10 @@ public sealed class HostedPlacementTests
         await follower.WaitForAsync(now => !now.UpDevices.Any());
     }
 
-    [Fact]
-    public void A_host_that_has_no_time_left_stops_without_an_error()
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(false, 1_000)]
+    public void A_host_that_no_server_answers_stops_soon_and_without_an_error(bool isOutOfTime, int waitMs)
     {
         var world = new InMemoryClient();
         var transport = new ObstructedTransport(world.Ensemble.Transport);
@@ -48,7 +50,10 @@ public sealed class HostedPlacementTests
         world.Finish(new ValueTask(service.StartAsync(CancellationToken.None)));
         transport.Holds = static _ => true;
 
-        Assert.True(service.StopAsync(new CancellationToken(canceled: true)).IsCompletedSuccessfully);
+        Task stopping = service.StopAsync(new CancellationToken(isOutOfTime));
+        world.Clock.PassMs(waitMs);
+
+        Assert.True(stopping.IsCompletedSuccessfully);
     }
 
     [Fact]

@@ -1,7 +1,7 @@
-using Coordination.Hosting;
+using Coordination.Recipes.Internal;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Coordination.Tests.Hosting;
+namespace Coordination.Tests.Recipes;
 
 public sealed class FarewellTests
 {

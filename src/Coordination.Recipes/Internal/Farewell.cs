@@ -1,8 +1,8 @@
-namespace Coordination.Hosting;
+namespace Coordination.Recipes.Internal;
 
 /// <summary>
-/// Waits a short time for the last requests of a stopping host. If no server answers, the host continues to stop. The
-/// end of its session has the same effect as these requests.
+/// Waits a short time for the last requests of a stopping process. If no server answers, the process continues to stop.
+/// The end of its session has the same effect as these requests.
 /// </summary>
 internal static class Farewell
 {

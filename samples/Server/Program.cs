@@ -13,7 +13,7 @@ const int WrongFlag = 2;
 
 // These come first: until then, a signal kills the process.
 using var stopping = new Stopping();
-using var hangups = new EarlyHangups(args);
+using var hangups = new HangupGuard(args);
 
 // The thread that receives a request also answers it, without the thread pool, as no answer waits for anything. .NET
 // reads this setting only from the environment, when the first socket is created.
@@ -27,7 +27,7 @@ if (args is ["--help"])
 
 using ILoggerFactory logs = StandardErrorLogs.Create();
 stopping.Logger = logs.CreateLogger<Stopping>();
-hangups.Logger = logs.CreateLogger<EarlyHangups>();
+hangups.Logger = logs.CreateLogger<HangupGuard>();
 ServerFlags flags = ServerFlags.Parse(args, out string? fault, logs.CreateLogger<PemCertificate>());
 if (fault is not null)
 {
@@ -59,7 +59,7 @@ try
     flags.WarnOfUnusedTls(logs.CreateLogger<ServerFlags>());
     flags.WarnOfLateFailures(logs.CreateLogger<ServerFlags>());
     using IDisposable? saving = served.Replica is { } replica ? flags.Stored.SaveOnSignal(replica, log) : null;
-    hangups.End();
+    hangups.NoteReady();
     await using CoordinationServer server = CoordinationServer.Start(served.Ensemble, flags.Server);
     await using CoordinationServer? secure =
         flags.TlsServer is null ? null : CoordinationServer.Start(served.Ensemble, flags.TlsServer);

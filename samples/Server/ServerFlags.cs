@@ -38,6 +38,7 @@ internal sealed class ServerFlags
     private readonly Dictionary<string, string> _saslUsers = new(StringComparer.Ordinal);
     private IPAddress _address = IPAddress.Loopback;
     private int _port = CoordinationServerOptions.DefaultPort;
+    private bool _hasNamedSchemes;
     private int? _tickMs;
     private int? _minSessionMs;
     private int? _maxSessionMs;
@@ -130,7 +131,7 @@ internal sealed class ServerFlags
             logger.LogWarning("The folder of --backup {Path} is missing. Backups fail until you create it.", backup);
         if (Ensemble.SuperDigest is { } super && !IsSha1(super[(super.LastIndexOf(':') + 1)..]))
             logger.LogWarning("--super-digest matches no password. It needs the Base64 of the SHA-1 of USER:PASSWORD.");
-        if (Ensemble.RequiredAuthSchemes == Proofs)
+        if (Ensemble.RequiredAuthSchemes.Count > 0 && !_hasNamedSchemes)
             logger.LogWarning("--require-auth admits every name and password as digest. See --require-auth-by.");
     }
 
@@ -217,7 +218,7 @@ internal sealed class ServerFlags
         "--tls-client-auth" => value is "none" or "want" or "need"
             && Enum.TryParse(value, ignoreCase: true, out _clientCertificates),
         "--require-auth-by" => value.Split(',') is var schemes && schemes.All(Proofs.Contains)
-            && Is(Ensemble.RequiredAuthSchemes = schemes),
+            && Is(Ensemble.RequiredAuthSchemes = schemes) && Is(_hasNamedSchemes = true),
         "--sasl-user" => TryAddUser(value),
         "--sasl-super" => value.Length > 0 && Is(Ensemble.SuperSaslUsers = [.. Ensemble.SuperSaslUsers, value]),
         "--super-digest" => value.Contains(':', StringComparison.Ordinal) && Is(Ensemble.SuperDigest = value),

@@ -45,6 +45,29 @@ public sealed class ServerTests
     }
 
     [Fact]
+    public async Task A_server_that_requires_SASL_lets_no_digest_write()
+    {
+        CancellationToken cancelled = TestContext.Current.CancellationToken;
+        using Process server = SampleRun.Start(
+            "Server", "--client-port", "0", "--require-auth-by", "sasl", "--sasl-user", "alice=secret");
+        string ready = await server.StandardOutput.ReadLineAsync(cancelled) ?? "";
+        var servers = ConnectionString.Parse(ready[Ready.Length..]);
+        await using CoordinationClient alice = await CoordinationClient.ConnectAsync(
+            new TcpTransport(servers, new TcpClientOptions { Sasl = new SaslCredentials("alice", "secret") }),
+            null, cancelled);
+        await using CoordinationClient stranger =
+            await CoordinationClient.ConnectAsync(new TcpTransport(servers), null, cancelled);
+
+        await stranger.AddAuthAsync("digest", "alice:secret"u8.ToArray(), cancelled);
+        var refused = await Assert.ThrowsAnyAsync<CoordinationException>(
+            () => stranger.CreateAsync("/a", cancellationToken: cancelled).AsTask());
+
+        Assert.Equal(ErrorCode.SessionClosedRequireSaslAuth, refused.Code);
+        Assert.Equal("/a", (await alice.CreateAsync("/a", cancellationToken: cancelled)).Value);
+        server.Kill();
+    }
+
+    [Fact]
     public async Task The_server_goes_on_when_nobody_reads_what_it_logs()
     {
         TestScale.SkipIfQuick();

@@ -9,16 +9,16 @@ namespace Coordination.Samples.Server;
 /// start, or to a server without <c>--backup</c>. This also lets the signal through if the process has inherited it as
 /// ignored.
 /// </summary>
-internal sealed partial class EarlyHangups : IDisposable
+internal sealed partial class HangupGuard : IDisposable
 {
     private const int Hangup = 1; // SIGHUP
 
     private readonly PosixSignalRegistration? _registration;
     private readonly bool _hasBackup;
-    private volatile bool _isOver;
+    private volatile bool _isReady;
 
     /// <param name="args">The command line, which is not parsed yet. Without <c>--data</c> nothing changes.</param>
-    public EarlyHangups(string[] args)
+    public HangupGuard(string[] args)
     {
         if (!args.Contains("--data", StringComparer.Ordinal))
             return;
@@ -31,7 +31,7 @@ internal sealed partial class EarlyHangups : IDisposable
     public ILogger Logger { get; set; } = NullLogger.Instance;
 
     /// <summary>Notes that each signal now writes a backup, if there is a file for it.</summary>
-    public void End() => _isOver = true;
+    public void NoteReady() => _isReady = true;
 
     public void Dispose() => _registration?.Dispose();
 
@@ -52,7 +52,7 @@ internal sealed partial class EarlyHangups : IDisposable
         signal.Cancel = true;
         if (!_hasBackup)
             Logger.LogWarning("SIGHUP is ignored, and no backup is written: the server has no --backup.");
-        else if (!_isOver)
+        else if (!_isReady)
             Logger.LogWarning("SIGHUP is ignored, and no backup is written: the server is still starting.");
     }
 }

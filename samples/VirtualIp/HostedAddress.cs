@@ -1,4 +1,3 @@
-using System.Globalization;
 using Coordination.Recipes.VirtualIp.Ownership;
 using Coordination.Recipes.VirtualIp.Tracking;
 using Microsoft.Extensions.DependencyInjection;
@@ -12,9 +11,8 @@ namespace Coordination.Samples.VirtualIp;
 /// </summary>
 internal static class HostedAddress
 {
-    public static async Task RunAsync(string[] arguments)
+    public static async Task RunAsync(int priority)
     {
-        int priority = arguments is [var text] ? int.Parse(text, CultureInfo.InvariantCulture) : 100;
         HostApplicationBuilder builder = Host.CreateApplicationBuilder();
 
         var web = new HttpCheck(new Uri("http://127.0.0.1:8080/health")) { Fall = 3 };

@@ -15,44 +15,22 @@ using Microsoft.Extensions.Options;
 const int Failed = 1;
 const int WrongArgument = 2;
 
-if (args is ["host", .. var hostArguments])
+if (args is ["--help"])
 {
-    await HostedAddress.RunAsync(hostArguments);
+    Console.WriteLine(Help.Text);
     return 0;
 }
 
-if (args is ["gateway", var rank, var inner, var outer])
-{
-    await HostedGateway.RunAsync(int.Parse(rank, CultureInfo.InvariantCulture), inner, outer);
-    return 0;
-}
-
-var stop = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-void Stop(PosixSignalContext signal)
-{
-    signal.Cancel = true;
-    stop.TrySetResult();
-}
-
-using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
-using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
-using var hungUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop); // It would leave the address behind.
-using ILoggerFactory logs = StandardErrorLogs.Create(LogLevel.Warning);
 try
 {
-    AddressPlan plan = AddressPlan.Take(new Arguments(args));
-    await using CoordinationClient? client = plan.Connect is { } servers
-        ? CoordinationClient.Start(
-            [new TcpTransport(servers)],
-            new CoordinationClientOptions { SessionTimeout = plan.SessionTimeout, LoggerFactory = logs })
-        : null;
-    var events = new EventWriter();
-    await using VirtualIpOwner owner = VirtualIpOwner.Start(
-        plan.Addresses[0], options => plan.Configure(options.OnChange(events.WriteAsync), logs), client);
-    events.WriteReady();
-    if (Console.IsInputRedirected) // A process in the background is frozen if it reads from its terminal.
-        _ = Task.Run(() => ObeyInput(owner));
-    await stop.Task;
+    await (args switch
+    {
+        ["host"] => HostedAddress.RunAsync(priority: 100),
+        ["host", var rank] => HostedAddress.RunAsync(ToPriority(rank)),
+        ["gateway", var rank, var inner, var outer] => HostedGateway.RunAsync(ToPriority(rank), inner, outer),
+        ["host" or "gateway", ..] => throw new UsageException($"{args[0]} has other arguments: see --help"),
+        _ => KeepAsync(AddressPlan.Take(new Arguments(args))),
+    });
     return 0;
 }
 catch (Exception error) when (error is UsageException or OptionsValidationException or ArgumentException)
@@ -67,15 +45,48 @@ catch (Exception error) when (error is IOException or InvalidOperationException 
     return Failed;
 }
 
+static async Task KeepAsync(AddressPlan plan)
+{
+    var stop = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+    void Stop(PosixSignalContext signal)
+    {
+        signal.Cancel = true;
+        stop.TrySetResult();
+    }
+
+    using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
+    using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
+    using var hungUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop); // It would leave the address behind.
+    using ILoggerFactory logs = StandardErrorLogs.Create(LogLevel.Warning);
+    await using CoordinationClient? client = plan.Connect is { } servers
+        ? CoordinationClient.Start(
+            [new TcpTransport(servers)],
+            new CoordinationClientOptions { SessionTimeout = plan.SessionTimeout, LoggerFactory = logs })
+        : null;
+    var events = new EventWriter();
+    await using VirtualIpOwner owner = VirtualIpOwner.Start(
+        plan.Addresses[0], options => plan.Configure(options.OnChange(events.WriteAsync), logs), client);
+    events.WriteReady();
+    if (Console.IsInputRedirected) // A process in the background is frozen if it reads from its terminal.
+        _ = Task.Run(() => ObeyInput(owner));
+    await stop.Task;
+}
+
 // The command "priority N" changes the priority, as a check with a weight does. The end of the input means nothing.
 static void ObeyInput(VirtualIpOwner owner)
 {
     while (Console.In.ReadLine() is { } line)
     {
         if (line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is ["priority", var text]
-            && byte.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out byte priority) && priority > 0)
+            && TryReadPriority(text, out byte priority))
             owner.Priority = priority;
         else if (line.Length > 0)
             Console.Error.WriteLine($"'{line}' is no command; there is: priority N, from 1 to 255");
     }
 }
+
+static int ToPriority(string text) => TryReadPriority(text, out byte priority)
+    ? priority : throw new UsageException($"'{text}' is no priority from 1 to 255");
+
+static bool TryReadPriority(string text, out byte priority) =>
+    byte.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out priority) && priority > 0;

@@ -28,6 +28,8 @@ public sealed class VirtualIpArgumentTests
         ("--path: 'x'", Usual + " --connect localhost:2181 --path x"),
         ("--colour", Usual + " --colour red"),
         ("-- is unknown", Usual + " -- id"),
+        ("'abc' is no priority", "host abc"),
+        ("gateway has other arguments", "gateway 100 10.0.0.100/24"),
     ];
 
     public static TheoryData<string, string> Mistakes => [.. TestScale.Rows(oneIn: 7, All)];
@@ -40,6 +42,17 @@ public sealed class VirtualIpArgumentTests
 
         Assert.Equal((2, ""), (run.ExitCode, run.Output));
         Assert.Contains(named, Assert.Single(run.Errors.TrimEnd().Split('\n')), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_help_names_the_arguments()
+    {
+        SampleRun run = await SampleRun.OfAsync("VirtualIp", TestContext.Current.CancellationToken, "--help");
+
+        Assert.Equal((0, ""), (run.ExitCode, run.Errors));
+        IEnumerable<string> flags = All.SelectMany(static mistake => mistake.Arguments.Split(' '))
+            .Where(static word => word.StartsWith("--", StringComparison.Ordinal) && word != "--colour");
+        Assert.All(flags, flag => Assert.Contains(flag, run.Output, StringComparison.Ordinal));
     }
 
     [Fact]

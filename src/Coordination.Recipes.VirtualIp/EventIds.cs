@@ -19,6 +19,7 @@ internal static class EventIds
     public const int NotSent = 8051;
     public const int NotJoined = 8052;
     public const int LocalSourcesNeeded = 8053;
+    public const int SourceNotOwn = 8054;
     public const int RouterChanged = 8100;
     public const int PacketRefused = 8101;
     public const int RouterDiffers = 8102;

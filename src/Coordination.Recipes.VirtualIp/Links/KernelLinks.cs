@@ -57,10 +57,13 @@ internal sealed class KernelLinks : IDisposable
     /// Lists the addresses of one interface, in the order of the kernel: the first of a subnet is its primary one.
     /// </summary>
     public IReadOnlyList<LinkAddress> ListAddresses(int interfaceIndex) =>
+        [.. ListAddresses().Where(address => address.InterfaceIndex == interfaceIndex)];
+
+    /// <summary>Returns the addresses of all interfaces.</summary>
+    public IReadOnlyList<LinkAddress> ListAddresses() =>
     [
         .. AskForAll(new NetlinkRequest(NetlinkType.GetAddress, NetlinkFlags.All).Add(0L)) // struct ifaddrmsg
-            .Select(ReadAddress)
-            .Where(address => address.InterfaceIndex == interfaceIndex),
+            .Select(ReadAddress),
     ];
 
     /// <summary>Carries out a change, and returns <see cref="LinuxError.None"/> or the error number.</summary>

@@ -12,5 +12,10 @@ internal sealed partial class RawVrrpNetwork
 
         [LoggerMessage(EventIds.NotJoined, LogLevel.Warning, "VRRP does not run on {Name}: {Reason}")]
         public static partial void NotJoined(ILogger logger, string name, string reason);
+
+        [LoggerMessage(EventIds.SourceNotOwn, LogLevel.Warning,
+            "Advertisements come from {Source}, but this host does not have that address. If a peer has it, that peer "
+            + "drops them, and both hosts own the virtual address.")]
+        public static partial void SourceNotOwn(ILogger logger, string source);
     }
 }

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text;
 using Coordination.Diagnostics;
 using Coordination.Recipes.VirtualIp.Links;
@@ -60,6 +61,7 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
             VrrpSocket.PrepareReceiver(_receiver, _isIPv6);
             VrrpSocket.PrepareSender(_sender, _isIPv6);
             Join();
+            WarnOfForeignSource();
         }
         catch
         {
@@ -167,6 +169,17 @@ internal sealed partial class RawVrrpNetwork : IVrrpNetwork
             _sender.Bind(AddressBytes.OfIP(Source, carrier.Index));
         if (_settings.Peers.Count == 0)
             JoinGroup(link.Index);
+    }
+
+    // Settings are often copied from a peer. It is no error, because the host may get the address later.
+    private void WarnOfForeignSource()
+    {
+        if (_settings.Source is not { } source)
+            return;
+        IEnumerable<IPAddress> own = _kernel.ListAddresses().Select(static address => address.Address)
+            .Concat(_settings.Addresses().Select(static address => address.Address));
+        if (!own.Any(address => new VrrpAddress(address.GetAddressBytes()) == source))
+            Log.SourceNotOwn(_logger, $"{source}");
     }
 
     private void JoinGroup(int interfaceIndex)

@@ -62,6 +62,20 @@ public sealed class LinuxHostTests
         Assert.Contains("[8101]", await ours.ReadErrorAsync(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("10.99.0.2", true)]
+    [InlineData("10.99.0.1", false)]
+    public async Task A_source_that_the_host_does_not_have_is_warned_of(string source, bool isWarnedOf)
+    {
+        await using Lab lab = await Lab.CreateAsync();
+        await using LabProcess ours = lab.StartOurs(1, [.. Arguments, "--unicast-source", source]);
+        await ours.WaitForAsync(StateLines.OursOwns);
+
+        await ours.EndAsync();
+
+        Assert.Equal(isWarnedOf, (await ours.ReadErrorAsync() ?? "").Contains("[8054]", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task An_address_that_a_killed_process_has_left_is_not_taken_for_one_of_the_host()
     {

@@ -12,8 +12,8 @@ Console.WriteLine("A process that asks its lease is alone on duty, whatever goes
 
 try
 {
-    // About one schedule in twenty breaks it. FsCheck tries more than the usual 100, and ends with the first that does.
-    Check.One(Config.QuickThrowOnFailure.WithMaxTest(1_000), FaultSchedules.Hold(
+    // Few schedules break it. FsCheck tries more than the usual 100, and ends with the first that does.
+    Check.One(Config.QuickThrowOnFailure.WithMaxTest(10_000), FaultSchedules.Hold(
         simulation => ShareDutyAsync(simulation, asksItsLease: false)));
 }
 catch (Exception broken)
@@ -29,7 +29,7 @@ static async Task ShareDutyAsync(Simulation simulation, bool asksItsLease)
         {
             await using LockLease mine = await process.Client.Lock("/locks/duty").AcquireAsync();
             using Holding duty = simulation.History.Hold(
-                name, "duty", mine.FencingToken, isHeld: () => !asksItsLease || mine.IsHeld);
+                name, "duty", mine.FencingToken, isHeld: () => asksItsLease ? mine.IsHeld : !process.IsCrashed);
             await process.TimeProvider.DelayAsync(TimeSpan.FromSeconds(2)); // The work.
         });
     await simulation.RunUntilQuietAsync();

@@ -12,6 +12,7 @@ public sealed class SharedDutyTests
         Assert.Contains("A process that does not ask is not.", run.Output);
         // If the first process hears of its grant after the second one has had its turn, only the tokens tell.
         Assert.Matches("Two hold 'duty' at a time|The fencing token of 'duty' did not grow", run.Output);
+        Assert.DoesNotContain("FaultKind.Crash", run.Output);
         Assert.Matches(@"new FaultSchedule\(\[new\(TimeSpan\.FromMilliseconds\(\d+\), FaultKind\.\w+, \d,", run.Output);
     }
 }

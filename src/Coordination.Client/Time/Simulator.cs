@@ -28,6 +28,9 @@ internal abstract class Simulator
     /// <param name="path">The znode, as the ensemble knows it.</param>
     public abstract void OnHeld(SessionId session, ZPath path);
 
+    /// <summary>Work in the background has thrown, and the exception is only logged.</summary>
+    public abstract void OnCaught(Exception error);
+
     /// <summary>
     /// Returns the transports to the simulated ensemble, and sets the options that the simulator decides.
     /// </summary>

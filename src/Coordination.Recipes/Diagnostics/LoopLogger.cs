@@ -6,7 +6,7 @@ namespace Coordination.Recipes.Diagnostics;
 
 /// <summary>
 /// The application's logger for work that runs in the background. If the logger throws, the line is lost, and the work
-/// goes on.
+/// goes on. A simulation learns of each exception in a warning or an error, also if the application logs nothing.
 /// </summary>
 internal sealed class LoopLogger : ILogger
 {
@@ -43,7 +43,7 @@ internal sealed class LoopLogger : ILogger
     {
         try
         {
-            return Logger.IsEnabled(logLevel);
+            return Logger.IsEnabled(logLevel) || (logLevel >= LogLevel.Warning && Simulator.Current is not null);
         }
         catch (Exception)
         {
@@ -57,7 +57,11 @@ internal sealed class LoopLogger : ILogger
     {
         try
         {
-            Logger.Log(logLevel, eventId, state, exception, formatter);
+            Simulator? simulator = logLevel >= LogLevel.Warning ? Simulator.Current : null;
+            if (exception is not null)
+                simulator?.OnCaught(exception);
+            if (simulator is null || Logger.IsEnabled(logLevel))
+                Logger.Log(logLevel, eventId, state, exception, formatter);
         }
         catch (Exception)
         {

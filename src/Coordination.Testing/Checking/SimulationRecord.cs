@@ -5,6 +5,9 @@ namespace Coordination.Testing;
 /// <summary>The records of a simulation that its checks use.</summary>
 internal sealed class SimulationRecord(Func<TimeSpan> now, ProcessTable processes, int driftPpm)
 {
+    /// <summary>Work that fails again and again has the same exception each time. Each one keeps its stack.</summary>
+    private const int MostCaught = 100;
+
     public TimeSpan Now => now();
 
     public History History { get; } = new(now);
@@ -15,6 +18,9 @@ internal sealed class SimulationRecord(Func<TimeSpan> now, ProcessTable processe
 
     /// <summary>The places that recipes held, in the order in which they were granted.</summary>
     public List<HeldPlace> HeldPlaces { get; } = [];
+
+    /// <summary>The last exceptions of work in the background, oldest first.</summary>
+    public Queue<CaughtException> Caught { get; } = new();
 
     /// <summary>The HTTP requests between processes, in the order in which they were sent.</summary>
     public List<HttpExchange> Requests { get; } = [];
@@ -36,6 +42,13 @@ internal sealed class SimulationRecord(Func<TimeSpan> now, ProcessTable processe
             Expiries.Add(new Expiry(session, Now, OrderedAt.Count, processes.FindBeliever(session)?.Name));
         OrderedAt.Add(Now);
         Places.Add(History.NextPlace);
+    }
+
+    public void AddCaught(string process, Exception error)
+    {
+        if (Caught.Count == MostCaught)
+            Caught.Dequeue();
+        Caught.Enqueue(new CaughtException(Now, process, error));
     }
 
     public bool IsAlive(string process) => processes.FindLiving(process) is not null;

@@ -12,6 +12,9 @@ internal sealed class RunFailure(string reason, Exception? cause)
     /// <summary>The last events, oldest first.</summary>
     public IReadOnlyList<TraceEvent> Events { get; init; } = [];
 
+    /// <summary>The names of the processes that a schedule calls by their numbers.</summary>
+    public IReadOnlyList<string> Clients { get; init; } = [];
+
     /// <summary>The faults that the seed drew.</summary>
     public FaultSchedule Drawn { get; init; } = new([]);
 

@@ -7,4 +7,7 @@ internal sealed record RunOutcome(SimulationReport Report, RunFailure? Failure =
 {
     /// <inheritdoc cref="SimulationChecks.IsEmpty" />
     public bool IsEmpty { get; init; }
+
+    /// <summary>Whether the test has ended before any of its spawned bodies began.</summary>
+    public bool HasNotWaited { get; init; }
 }

@@ -46,6 +46,9 @@ internal sealed class SimulationKernel
     /// <summary>The number of items that ran. The watchdog reads it from its own thread.</summary>
     public long Steps => Volatile.Read(ref _steps);
 
+    /// <summary>The process of the last item that began; null before the first.</summary>
+    public SimulatedProcess? LastProcess { get; private set; }
+
     /// <summary>The first error; it ended the run.</summary>
     public Exception? Failure => Volatile.Read(ref _failure);
 
@@ -133,6 +136,7 @@ internal sealed class SimulationKernel
             }
 
             NowTicks = rank.DueTicks;
+            LastProcess = next.Process;
             Volatile.Write(ref _steps, _steps + 1);
             Trace.AddStep(NowTicks, next.Process.Number, rank.Tie);
             Running.Begin(next.Process);

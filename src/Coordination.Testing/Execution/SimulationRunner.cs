@@ -14,6 +14,9 @@ internal sealed class SimulationRunner
         " Other code waits in virtual time, perhaps inside a lock that this item wants. Leave a lock before you block, "
         + "sleep or call a client. If SimulateUserCode is set, a SemaphoreSlim can take the place of the lock.";
 
+    private const string RealTime =
+        " Without SimulateUserCode, a body also stands still at Task.Delay and at other waits in real time.";
+
     private static readonly TimeSpan EscapeGrace = TimeSpan.FromSeconds(1);
 
     private readonly ulong _seed;
@@ -94,6 +97,7 @@ internal sealed class SimulationRunner
         var outcome = new RunOutcome(Report(), error is null ? null : Explain(error))
         {
             IsEmpty = _simulation?.Check.IsEmpty == true,
+            HasNotWaited = _kernel.Steps == 1 && _simulation?.IsQuiet == false,
         };
         _threads.End(Farewell);
         Running.End();
@@ -116,9 +120,12 @@ internal sealed class SimulationRunner
             if ((_kernel.Failure ?? _kernel.Escape) is { } failure)
                 ExceptionDispatchInfo.Throw(failure); // This keeps the error's stack; a plain throw would not.
             if (FindBoundPassed(ran) is { } bound)
-                throw new TimeoutException($"{bound}. Not finished: {_simulation.DescribePending()}.");
+                throw new TimeoutException($"{bound}. Not finished: {_simulation.DescribePending()}.{Hint}");
         }
     }
+
+    // Hours of virtual time pass before a real timer fires, so such code has not escaped yet.
+    private string Hint => ProgramRun.IsRewritten(_body.Method.Module.Assembly) ? "" : RealTime;
 
     private string? FindBoundPassed(bool ran)
     {
@@ -134,11 +141,26 @@ internal sealed class SimulationRunner
     {
         var error = new TimeoutException(
             $"One item has blocked the simulation's thread for {_options.RealTimeLimit} of real time: "
-            + "a lock, an endless loop, a sleep or a synchronous wait."
+            + "a lock, an endless loop, a sleep or a synchronous wait. "
+            + $"It belongs to '{_kernel.LastProcess}', and began at {StoryText.Of(new TimeSpan(_kernel.NowTicks))}."
             + (_threads.HasItemInside ? HeldLock : ""));
         _kernel.Fail(error);
         _result.TrySetResult(new RunOutcome(
-            new SimulationReport(_seed, Digest: 0, TimeSpan.Zero, Steps: 0), new RunFailure(error.Message, error)));
+            new SimulationReport(_seed, Digest: 0, TimeSpan.Zero, Steps: 0),
+            new RunFailure(error.Message, error) { Events = ReadLastEvents() }));
+    }
+
+    // The abandoned thread may still add events. An exception here would end the test process.
+    private TraceEvent[] ReadLastEvents()
+    {
+        try
+        {
+            return [.. _kernel.Trace.Events.TakeLast(_options.EventsTold).Select(happened => happened.ToEvent())];
+        }
+        catch (Exception)
+        {
+            return [];
+        }
     }
 
     private SimulationReport Report() =>
@@ -170,6 +192,7 @@ internal sealed class SimulationRunner
         return new RunFailure(error.Message, error is SpawnedBodyException ? error.InnerException : error)
         {
             Events = [.. events.TakeLast(_options.EventsTold).Select(happened => happened.ToEvent())],
+            Clients = [.. _simulation?.Processes.Clients.Select(static client => client.Name) ?? []],
             Drawn = _simulation?.Journal.Drawn ?? new FaultSchedule([]),
             Story = _simulation is { } simulation && !_options.IsTrial
                 ? StoryTeller.Tell(simulation, events, error) : null,

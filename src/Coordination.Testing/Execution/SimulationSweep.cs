@@ -7,6 +7,9 @@ internal static class SimulationSweep
 {
     private const int RunTwiceEvery = 100;
 
+    private const string NotWaited =
+        "The test ends before its spawned bodies begin. Await Simulation.RunUntilQuietAsync before the checks.";
+
     public static async Task<IReadOnlyList<SimulationReport>> RunAsync(
         int seeds, Func<Simulation, Task> body, ulong firstSeed, SimulationOptions options)
     {
@@ -16,6 +19,7 @@ internal static class SimulationSweep
         var reports = new SimulationReport[seeds];
         var failures = new RunOutcome?[seeds];
         bool hasChecked = false;
+        bool hasWaited = false;
         int next = -1;
         int end = seeds;
 
@@ -29,6 +33,8 @@ internal static class SimulationSweep
                 reports[index] = outcome.Report;
                 if (!outcome.IsEmpty)
                     Volatile.Write(ref hasChecked, true);
+                if (!outcome.HasNotWaited)
+                    Volatile.Write(ref hasWaited, true);
                 if (outcome.Failure is null)
                     continue;
                 failures[index] = outcome;
@@ -43,6 +49,8 @@ internal static class SimulationSweep
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         if (failures.FirstOrDefault(outcome => outcome is not null) is { Failure: { } failure } first)
             throw await ExplainAsync(first, failure, body, options).ConfigureAwait(false);
+        if (!hasWaited && seeds > 1)
+            throw new SimulationFailedException(firstSeed, new RunFailure(NotWaited, cause: null), NotWaited);
         if (!hasChecked && seeds > 1)
             throw await ExplainEmptyAsync(firstSeed, seeds, body, options).ConfigureAwait(false);
         options.Output?.Invoke($"Seeds {firstSeed} to {firstSeed + (ulong)seeds - 1} have passed. "

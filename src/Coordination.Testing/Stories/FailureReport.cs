@@ -25,7 +25,7 @@ internal static class FailureReport
         string? page = null;
         if (failure.Story is { } story && options.PageFolder is not "")
             page = TryWrite(StoryPage.Of(title, failure.Reason, replay, story), seed, body, options, message);
-        AppendFaults(message, enough);
+        AppendFaults(message, enough, failure.Clients);
         if (failure.Story is { } told)
             StorySummary.Append(message, told);
         else
@@ -60,7 +60,7 @@ internal static class FailureReport
             + $"Simulation.RunAsync({seed}, body, new SimulationOptions {{ Schedule = {enough} }}).";
     }
 
-    private static void AppendFaults(StringBuilder message, FaultSchedule? enough)
+    private static void AppendFaults(StringBuilder message, FaultSchedule? enough, IReadOnlyList<string> clients)
     {
         if (enough is null)
             return;
@@ -69,15 +69,16 @@ internal static class FailureReport
         foreach (ScheduledFault fault in enough.Faults)
         {
             TimeSpan? time = FaultText.Lasts(fault.Kind) ? fault.Time : null;
-            message.Append("  from ").Append(StoryText.Of(fault.At)).Append(" on: ").Append(Target(fault)).Append(' ')
-                .AppendLine(FaultText.Of(fault.Kind, time));
+            message.Append("  from ").Append(StoryText.Of(fault.At)).Append(" on: ").Append(Target(fault, clients))
+                .Append(' ').AppendLine(FaultText.Of(fault.Kind, time));
         }
     }
 
-    private static string Target(ScheduledFault fault) => fault.Kind switch
+    private static string Target(ScheduledFault fault, IReadOnlyList<string> clients) => fault.Kind switch
     {
         FaultKind.PauseEnsemble => "the ensemble",
         >= FaultKind.PauseReplica and <= FaultKind.RestartReplica => $"replica {fault.Process} (0 leads)",
+        _ when fault.Process < clients.Count => $"client {fault.Process} ({clients[fault.Process]})",
         _ => $"client {fault.Process}",
     };
 

@@ -15,7 +15,7 @@ internal enum StoryRowKind
     /// <summary>A connection or a session begins or ends.</summary>
     Connection,
 
-    /// <summary>A line that the test has logged.</summary>
+    /// <summary>A line that the test has logged, or an exception that was only logged.</summary>
     Note,
 
     /// <summary>The run fails.</summary>

@@ -65,7 +65,8 @@ internal sealed class StoryTeller
         StoryRow[] rows =
         [
             .. Calls().Concat(Tenures()).Concat(Holdings()).Concat(Watches()).Concat(Faults()).Concat(Expiries())
-                .Concat(Notes()).Concat(ConnectionRows.Of(_simulation.Record.Wire, _lines))
+                .Concat(OpenWaits.Of(_simulation.Record.HeldPlaces, _tenures, _tree))
+                .Concat(Notes()).Concat(Caught()).Concat(ConnectionRows.Of(_simulation.Record.Wire, _lines))
                 .Concat(_simulation.Record.Requests.SelectMany(RequestRows.Of)).OrderBy(row => row.At),
             new StoryRow(_simulation.Elapsed, "test", StoryRowKind.Failure, _failure.Message),
         ];
@@ -145,6 +146,11 @@ internal sealed class StoryTeller
         from note in _events
         where note.IsNote
         select new StoryRow(note.Time, note.Process, StoryRowKind.Note, $"{note.What} {note.Subject}".TrimEnd());
+
+    private IEnumerable<StoryRow> Caught() =>
+        from caught in _simulation.Record.Caught
+        select new StoryRow(caught.At, caught.Process, StoryRowKind.Note,
+            $"logs {caught.Error.GetType().Name} of its background work: {ExceptionText.Of(caught.Error)}");
 
     private IEnumerable<StoryBar> Bars()
     {

@@ -24,6 +24,9 @@ internal sealed class TreeHistory
             Add(applied[i], record.OrderedAt[i]);
     }
 
+    /// <summary>All znodes that have changed.</summary>
+    public IEnumerable<string> Paths => _changes.Keys;
+
     /// <summary>The changes of a znode, in order.</summary>
     public List<TreeChange> Of(string path) => _changes.GetValueOrDefault(path) ?? [];
 

@@ -17,7 +17,7 @@ internal static class ProgramRun
         string? name = program.GetName().Name;
         if (program.EntryPoint is null)
             throw new ArgumentException($"{name} has no entry point.", nameof(program));
-        if (!program.CustomAttributes.Any(data => data.AttributeType == typeof(IgnoresAccessChecksToAttribute)))
+        if (!IsRewritten(program))
         {
             throw new ArgumentException(
                 $"{name} is not simulated. Set SimulateUserCode to true in the test project, and reference the project "
@@ -33,6 +33,10 @@ internal static class ProgramRun
         return Task.Factory.StartNew(
             () => Run(entry, parameters), CancellationToken.None, TaskCreationOptions.HideScheduler, process.Scheduler);
     }
+
+    /// <summary>Whether the ordinary code of an assembly runs in simulations.</summary>
+    public static bool IsRewritten(Assembly assembly) =>
+        assembly.CustomAttributes.Any(data => data.AttributeType == typeof(IgnoresAccessChecksToAttribute));
 
     private static int Run(MethodInfo entry, object?[] parameters) =>
         entry.Invoke(null, BindingFlags.DoNotWrapExceptions, binder: null, parameters, culture: null) is int exitCode

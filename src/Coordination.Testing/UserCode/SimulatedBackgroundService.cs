@@ -15,11 +15,11 @@ internal abstract class SimulatedBackgroundService : BackgroundService
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        if (Running.Process is null)
+        if (Running.Process is not { } process)
             return base.StartAsync(cancellationToken);
         _stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         CancellationToken stops = _stopping.Token;
-        _execution = TaskCalls.Run(() => ExecuteAsync(stops), stops);
+        _execution = TaskCalls.Run(() => ExecuteAsync(process, stops), stops);
         return Task.CompletedTask;
     }
 
@@ -47,5 +47,19 @@ internal abstract class SimulatedBackgroundService : BackgroundService
     {
         _stopping?.Cancel();
         base.Dispose();
+    }
+
+    // A host only logs the exception.
+    private async Task ExecuteAsync(UserProcess process, CancellationToken stops)
+    {
+        try
+        {
+            await ExecuteAsync(stops).ConfigureAwait(false);
+        }
+        catch (Exception error) when (CaughtException.FindAssertion(error) is { } assertion)
+        {
+            process.Fail(assertion);
+            throw;
+        }
     }
 }

@@ -124,6 +124,15 @@ internal sealed class UserProcess : Simulator
     /// <inheritdoc />
     public override void OnHeld(SessionId session, ZPath path) => _process.OnHeld(session, path);
 
+    /// <summary>Notes the exception for the story of a failure. A failed assertion is that failure.</summary>
+    public override void OnCaught(Exception error)
+    {
+        if (CaughtException.FindAssertion(error) is { } assertion)
+            Fail(assertion);
+        else
+            _process.Simulation.Record.AddCaught(_process.Name, error);
+    }
+
     /// <summary>
     /// Connects a client of an application to the ensemble of the simulation, whatever its transport is. A client with
     /// a simulated clock was made for the simulation, and keeps its transports.

@@ -53,7 +53,7 @@ internal static class HostCalls
 
     public static async Task WaitForShutdownAsync(IHost host, CancellationToken token)
     {
-        if (Running.Process is null)
+        if (Running.Process is not { } process)
         {
             await host.WaitForShutdownAsync(token).ConfigureAwait(false);
             return;
@@ -65,6 +65,8 @@ internal static class HostCalls
         using CancellationTokenRegistration stops = lifetime.ApplicationStopping.Register(
             () => TaskCalls.Run(stopping.SetResult, CancellationToken.None));
         await stopping.Task.ConfigureAwait(false);
+        if (!token.IsCancellationRequested && FindFailure(host) is { } failure)
+            process.Fail(failure); // The host only logs it and stops, so the test would pass without the application.
         await host.StopAsync(CancellationToken.None).ConfigureAwait(false);
     }
 
@@ -73,4 +75,8 @@ internal static class HostCalls
         using CancellationTokenSource late = CancellationCalls.New(timeout);
         await host.StopAsync(late.Token).ConfigureAwait(false);
     }
+
+    private static Exception? FindFailure(IHost host) => host.Services.GetServices<IHostedService>()
+        .Select(static service => (service as BackgroundService)?.ExecuteTask?.Exception?.InnerException)
+        .FirstOrDefault(static failure => failure is not null);
 }

@@ -27,7 +27,8 @@ internal static class EnginePulse
         int silentTicks = 0;
         try
         {
-            while (silentTicks < Ticks && !(ping.IsCompleted && !await ping.ConfigureAwait(false)))
+            // An answer in the last tick counts too: other requests may have succeeded since.
+            while (ping.IsCompleted ? await ping.ConfigureAwait(false) : silentTicks < Ticks)
             {
                 silentTicks = ping.IsCompleted ? 0 : silentTicks + 1;
                 if (ping.IsCompleted)

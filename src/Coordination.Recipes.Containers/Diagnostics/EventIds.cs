@@ -10,6 +10,7 @@ internal static class EventIds
     public const int InspectionFailed = 10004;
     public const int OutOfMemory = 10005;
     public const int ContainerFlaps = 10006;
+    public const int LabelUnusable = 10007;
     public const int HostTaken = 10100;
     public const int HostRefused = 10101;
     public const int RegistrarEnded = 10102;

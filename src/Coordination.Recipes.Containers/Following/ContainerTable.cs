@@ -2,13 +2,15 @@ using Coordination.Recipes.Containers.Engines;
 using Coordination.Recipes.Containers.Instances;
 using Coordination.Recipes.Containers.Records;
 using Coordination.Recipes.Containers.Registration;
+using Microsoft.Extensions.Logging;
 
 namespace Coordination.Recipes.Containers.Following;
 
 /// <summary>
 /// The containers of one engine, as events, lists and inspections tell of them, and what follows for their records.
 /// </summary>
-internal sealed class ContainerTable(PresentMaker maker, ContainerRecords records, FlapDamper damper)
+internal sealed partial class ContainerTable(
+    PresentMaker maker, ContainerRecords records, FlapDamper damper, ILogger logger)
 {
     private readonly Lock _sync = new();
     private readonly Dictionary<string, Entry> _entries = [];
@@ -151,6 +153,7 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
     public bool TryTake(string id, long version, ContainerDetails? details)
     {
         ZPath[] changed;
+        string? newFault;
         lock (_sync)
         {
             Entry entry = Find(id);
@@ -158,10 +161,14 @@ internal sealed class ContainerTable(PresentMaker maker, ContainerRecords record
                 return false;
             entry.IsInspected = entry.IsOutdated = entry.HasEndedByList = false;
             entry.IsConfirmed = true;
-            changed = Note(id, entry, TrackedContainer.Of(details, entry.Known, maker.Value));
+            TrackedContainer? next = TrackedContainer.Of(details, entry.Known, maker.Value);
+            newFault = next?.LabelFault == entry.Known?.LabelFault ? null : next?.LabelFault;
+            changed = Note(id, entry, next);
         }
 
         records.Push(changed);
+        if (newFault is not null && details is not null)
+            Log.LabelUnusable(logger, details.Name, newFault);
         return true;
     }
 

@@ -22,6 +22,9 @@ internal sealed record TrackedContainer
     /// </summary>
     public string? Places { get; init; }
 
+    /// <inheritdoc cref="InstanceMaker.FindLabelFault" />
+    public string? LabelFault { get; init; }
+
     /// <summary>Returns what an inspection has shown; null if the container does not run.</summary>
     /// <param name="details">The answer of the engine; null if the container does not exist.</param>
     /// <param name="before">What was known before the inspection.</param>
@@ -48,6 +51,7 @@ internal sealed record TrackedContainer
         {
             Instance = instance,
             StopSignal = StopSignals.NumberOf(details.StopSignal),
+            LabelFault = InstanceMaker.FindLabelFault(details),
             WasRestarted = details.WasRestarted,
             Places = PlacesOf(details.Ports, details.Networks),
         };

@@ -57,7 +57,7 @@ internal static class RecordCodec
     /// <summary>
     /// The place for callers who know only the service: the first port that the host publishes, else the first port of
     /// the container, else the host. Only if no port belongs to the service, all of them count. A port that the host
-    /// publishes for itself alone comes after the other published ones.
+    /// publishes for itself alone comes after the other published ones, and TCP comes before other protocols.
     /// </summary>
     private static (string Address, int? Port, IReadOnlyList<string> Tags) PlaceOf(
         ContainerInstance instance, string service)
@@ -66,6 +66,7 @@ internal static class RecordCodec
             [.. instance.Endpoints.Where(one => (one.Service ?? instance.Service) == service)];
         if (ports.Length == 0)
             ports = [.. instance.Endpoints];
+        ports = [.. ports.OrderBy(static one => one.Protocol != "tcp")];
         ContainerEndpoint? published = Array.Find(ports, static one => one.HostPort > 0 && !IsForHostAlone(one))
             ?? Array.Find(ports, static one => one.HostPort > 0);
         if (published is not null)

@@ -20,19 +20,16 @@ internal sealed class ContainerLabels(
 
     public string[] Tags => Split(Text("tags") ?? Setting("SERVICE_TAGS"));
 
-    /// <summary>The ports to which the registration is restricted; none for all ports.</summary>
-    public IEnumerable<(int Port, string? Protocol)> Ports
-    {
-        get
-        {
-            foreach (string text in Split(Text("port")))
-            {
-                string[] parts = text.Split('/');
-                if (int.TryParse(parts[0], CultureInfo.InvariantCulture, out int port) && port is > 0 and < 65536)
-                    yield return (port, parts.Length > 1 ? parts[1] : null);
-            }
-        }
-    }
+    /// <summary>The ports to which the registration is restricted; null for all ports.</summary>
+    public (int Port, string? Protocol)[]? Ports => Text("port") is null
+        ? null : [.. PortTexts.Select(ToPort).OfType<(int, string?)>()];
+
+    /// <summary>Why a label cannot be used, as a clause; null if all can.</summary>
+    public string? Fault =>
+        Text("register") is { } said && !bool.TryParse(said, out _) ? $"coord.register is '{said}', not true or false"
+        : Array.Find(PortTexts, static text => ToPort(text) is null) is { } port
+            ? $"'{port}' in coord.port is no port of the container, such as 8080 or 53/udp"
+            : null;
 
     public IEnumerable<KeyValuePair<string, string>> Meta =>
         from label in labels
@@ -42,7 +39,7 @@ internal sealed class ContainerLabels(
     /// <summary>Whether the container is to be registered; anything but true and false counts as not said.</summary>
     public bool IsRegistered(ContainerExposure exposure) =>
         bool.TryParse(Text("register"), out bool said)
-            ? said : exposure == ContainerExposure.All && Setting("SERVICE_IGNORE") is null or "false";
+            ? said : exposure == ContainerExposure.All && !IsSet("SERVICE_IGNORE");
 
     /// <summary>Whether the label <c>coord.register</c> asks for the registration.</summary>
     public bool IsWanted => bool.TryParse(Text("register"), out bool said) && said;
@@ -59,7 +56,17 @@ internal sealed class ContainerLabels(
             ? Split(tags) : null;
 
     /// <summary>Whether Registrator would leave a port out.</summary>
-    public bool IsIgnored(int port) => Setting(Numbered("SERVICE_", port, "_IGNORE")) is not (null or "false");
+    public bool IsIgnored(int port) => IsSet(Numbered("SERVICE_", port, "_IGNORE"));
+
+    private string[] PortTexts => (Text("port") ?? "").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries);
+
+    private static (int Port, string? Protocol)? ToPort(string text)
+    {
+        string[] parts = text.ToLowerInvariant().Split('/');
+        return parts is [_] or [_, "tcp" or "udp" or "sctp"]
+            && int.TryParse(parts[0], CultureInfo.InvariantCulture, out int port) && port is > 0 and < 65536
+            ? (port, parts.ElementAtOrDefault(1)) : null;
+    }
 
     private static string Numbered(string prefix, int port, string suffix) =>
         string.Create(CultureInfo.InvariantCulture, $"{prefix}{port}{suffix}");
@@ -69,6 +76,9 @@ internal sealed class ContainerLabels(
 
     private static string? Find(IReadOnlyDictionary<string, string> values, string name) =>
         values.TryGetValue(name, out string? text) && !string.IsNullOrWhiteSpace(text) ? text.Trim() : null;
+
+    private bool IsSet(string name) =>
+        Setting(name) is { } said && !said.Equals("false", StringComparison.OrdinalIgnoreCase);
 
     private string? Text(string name) => Find(labels, Prefix + name);
 

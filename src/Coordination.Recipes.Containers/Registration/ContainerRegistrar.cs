@@ -66,7 +66,7 @@ public sealed partial class ContainerRegistrar : IAsyncDisposable
         // and no container is inspected before that.
         var maker = new PresentMaker(known, findAddress, () => client.State == ConnectionState.Connected);
         var damper = new FlapDamper(options.FlapLimit, options.StableTime, client.TimeProvider);
-        _table = new ContainerTable(maker, _records, damper);
+        _table = new ContainerTable(maker, _records, damper, _logger);
         _follower = new EngineFollower(
             engine, _table, options, client.TimeProvider, _logger, synced: OnSynced, lost: OnLost);
         _standing = new NewestValue<Standing>(client.TimeProvider);

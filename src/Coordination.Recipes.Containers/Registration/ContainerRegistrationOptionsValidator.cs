@@ -14,8 +14,8 @@ internal sealed class ContainerRegistrationOptionsValidator : IValidateOptions<C
         var faults = new ValidateOptionsResultBuilder();
         if (string.IsNullOrWhiteSpace(options.Host))
             faults.AddError("Host is empty; it must be the name of this host.");
-        if (options.HostAddress is { } address && string.IsNullOrWhiteSpace(address))
-            faults.AddError("HostAddress is empty; it must be an address of this host, or null.");
+        if (options.HostAddress is { } address && Uri.CheckHostName(address) == UriHostNameType.Unknown)
+            faults.AddError($"HostAddress is '{address}'; it must be an address or a name of this host, or null.");
         if (options.Root.IsPrefixOnly)
             faults.AddError($"Root is '{options.Root}'; it must not end with a slash.");
         if (!Enum.IsDefined(options.Exposure))

@@ -24,6 +24,8 @@ internal sealed record InstanceMaker(string Host, string HostAddress, ContainerE
         var labels = new ContainerLabels(details.Labels, details.Environment);
         if (StateOf(details.Status) is not { } state || !labels.IsRegistered(Exposure))
             return null;
+        if (labels.Ports is [])
+            return null; // The label is there to keep callers from the other ports.
         ContainerEndpoint[] endpoints = [.. EndpointsOf(details, labels)];
         if (endpoints.Length == 0 && details.Ports.Count > 0 && !labels.IsWanted)
             return null; // Each of its ports is to be ignored.
@@ -42,6 +44,14 @@ internal sealed record InstanceMaker(string Host, string HostAddress, ContainerE
             Tags = labels.Tags,
             Meta = new Dictionary<string, string>(labels.Meta),
         };
+    }
+
+    /// <summary>Why a label of the container cannot be used, as a clause; null if all can.</summary>
+    public static string? FindLabelFault(ContainerDetails details)
+    {
+        var labels = new ContainerLabels(details.Labels, details.Environment);
+        return labels.Fault ?? (labels.Network is { } network && !details.Networks.Any(one => one.Name == network)
+            ? $"coord.network is '{network}', but the container is in no such network" : null);
     }
 
     /// <summary>The state of a container that runs; null for all others.</summary>
@@ -72,7 +82,7 @@ internal sealed record InstanceMaker(string Host, string HostAddress, ContainerE
         ContainerNetwork? network = string.IsNullOrWhiteSpace(chosen)
             ? details.Networks.FirstOrDefault()
             : details.Networks.FirstOrDefault(one => one.Name == chosen);
-        (int Port, string? Protocol)[] wanted = [.. labels.Ports];
+        (int Port, string? Protocol)[] wanted = labels.Ports ?? [];
         IReadOnlyList<ContainerPort> ports = wanted.Length > 0
             ? details.Ports : [.. details.Ports.Where(port => !labels.IsIgnored(port.Port))];
         return ChoosePorts(ports, wanted)

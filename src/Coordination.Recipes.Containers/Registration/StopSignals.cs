@@ -7,27 +7,31 @@ internal static class StopSignals
 {
     public const int Term = 15;
 
-    private static readonly Dictionary<string, int> Numbers = new(StringComparer.OrdinalIgnoreCase)
-    {
-        ["HUP"] = 1,
-        ["INT"] = 2,
-        ["QUIT"] = 3,
-        ["ABRT"] = 6,
-        ["KILL"] = 9,
-        ["USR1"] = 10,
-        ["USR2"] = 12,
-        ["TERM"] = Term,
-        ["WINCH"] = 28,
-        ["PWR"] = 30,
-        ["RTMIN+3"] = 37,
-    };
+    private const int FirstRealTime = 34;
+    private const int LastRealTime = 64;
 
-    /// <summary>Returns the number of a signal, such as <c>SIGQUIT</c>, <c>QUIT</c> or <c>3</c>.</summary>
+    // The first one has the number 1.
+    private static readonly string[] Names =
+    [
+        "HUP", "INT", "QUIT", "ILL", "TRAP", "ABRT", "BUS", "FPE", "KILL", "USR1", "SEGV", "USR2", "PIPE", "ALRM",
+        "TERM", "STKFLT", "CHLD", "CONT", "STOP", "TSTP", "TTIN", "TTOU", "URG", "XCPU", "XFSZ", "VTALRM", "PROF",
+        "WINCH", "IO", "PWR", "SYS",
+    ];
+
+    /// <summary>Returns the number of a signal, such as <c>SIGQUIT</c>, <c>RTMIN+3</c> or <c>3</c>.</summary>
     public static int NumberOf(string signal)
     {
         if (int.TryParse(signal, CultureInfo.InvariantCulture, out int number))
             return number;
-        string name = signal.StartsWith("SIG", StringComparison.OrdinalIgnoreCase) ? signal[3..] : signal;
-        return Numbers.GetValueOrDefault(name, Term);
+        string name = signal.ToUpperInvariant() is ['S', 'I', 'G', .. var rest] ? rest : signal.ToUpperInvariant();
+        return name switch
+        {
+            ['R', 'T', 'M', 'I', 'N', .. var offset] => FirstRealTime + ToOffset(offset),
+            ['R', 'T', 'M', 'A', 'X', .. var offset] => LastRealTime + ToOffset(offset),
+            _ => Array.IndexOf(Names, name) is >= 0 and var index ? index + 1 : Term,
+        };
     }
+
+    private static int ToOffset(string text) =>
+        int.TryParse(text, CultureInfo.InvariantCulture, out int offset) ? offset : 0;
 }

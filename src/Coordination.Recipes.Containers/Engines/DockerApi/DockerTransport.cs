@@ -86,7 +86,10 @@ internal sealed class DockerTransport : IDockerHandlerFactory<SocketsHttpHandler
         catch (SocketException refused)
         {
             socket.Dispose();
-            throw new IOException($"{path}: {refused.Message}", refused); // Else nobody sees which socket it was.
+
+            // The message of the system does not name the socket, and calls a missing one an address.
+            bool isMissing = refused.SocketErrorCode == SocketError.AddressNotAvailable;
+            throw new IOException($"{path}: {(isMissing ? "There is no such socket" : refused.Message)}", refused);
         }
         catch
         {

@@ -2,6 +2,7 @@ using Coordination.Recipes.Containers.Engines;
 using Coordination.Recipes.Containers.Instances;
 using Coordination.Recipes.Containers.Registration;
 using Coordination.Recipes.Naming;
+using Coordination.Tests.Ensemble;
 
 namespace Coordination.Tests.Recipes.Containers.Registration;
 
@@ -22,6 +23,23 @@ public sealed class ContainerRegistrarTests
         Assert.Equal(["blue", "new"], found.Tags);
         Assert.True(found.CanServe);
         Assert.Equal((1, ContainerRegistrarState.Following), (registrar.Count, registrar.State));
+    });
+
+    [Fact]
+    public Task A_label_that_cannot_be_used_is_warned_of_once() => AgentWorld.RunAsync(async world =>
+    {
+        using var log = new RecordingLogger();
+        world.Engine.Run("web-1", "web:1", ("coord.port", "8080:80"));
+        ContainerRegistrationOptions options = AgentWorld.OptionsFor("h1");
+        options.LoggerFactory = log;
+        await using ContainerRegistrar registrar = ContainerRegistrar.Start(world.Client, world.Engine, options);
+        await registrar.WaitUntilSyncedAsync();
+
+        world.Engine.Cut();
+        await world.SettleAsync();
+
+        Assert.Contains("'web-1'", Assert.Single(log.Lines, line => line.Id == 10007).Text, StringComparison.Ordinal);
+        Assert.Empty(await world.RegisteredAsync());
     });
 
     [Fact]

@@ -1,6 +1,9 @@
 using Coordination.Recipes.Containers.Engines;
 using Coordination.Recipes.Containers.Instances;
 using Coordination.Recipes.Containers.Registration;
+using Coordination.Recipes.Naming;
+using Coordination.Recipes.Naming.Layouts;
+using Coordination.Requests;
 
 namespace Coordination.Tests.Recipes.Containers.Registration;
 
@@ -132,7 +135,9 @@ public sealed class InstanceMakerTests
     [Theory]
     [InlineData("8080", "8080/tcp 8080 10.0.0.1:80 172.17.0.2 a")]
     [InlineData("9/udp", "9/udp 9 :0 172.17.0.2 a")]
-    [InlineData("none", "53/udp 53 :0 172.17.0.2 a|8080/tcp 8080 10.0.0.1:80 172.17.0.2 a")]
+    [InlineData("8080/TCP", "8080/tcp 8080 10.0.0.1:80 172.17.0.2 a")]
+    [InlineData("8080,80800", "8080/tcp 8080 10.0.0.1:80 172.17.0.2 a")]
+    [InlineData("53 8080", "53/udp 53 :0 172.17.0.2 a|8080/tcp 8080 10.0.0.1:80 172.17.0.2 a")]
     public void A_label_chooses_ports(string label, string expected)
     {
         ContainerDetails details = Details([("coord.port", label)]) with
@@ -144,6 +149,47 @@ public sealed class InstanceMakerTests
         };
 
         Assert.Equal(expected, string.Join('|', Make(details).Endpoints.Select(Describe)));
+    }
+
+    [Theory]
+    [InlineData("coord.port", "none", false)]
+    [InlineData("coord.port", "8000-8001", false)]
+    [InlineData("coord.port", "8080:80", false)]
+    [InlineData("coord.port", "80/http", false)]
+    [InlineData("coord.register", "no", true)]
+    [InlineData("coord.network", "other", true)]
+    public void A_label_that_cannot_be_used_is_named(string label, string value, bool isRegistered)
+    {
+        ContainerDetails details = Details([(label, value)]) with { Ports = [new ContainerPort { Port = 22 }] };
+
+        Assert.Equal(isRegistered, Maker.Make(details) is not null);
+        Assert.Contains($"'{value}'", InstanceMaker.FindLabelFault(details), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Registrator_s_false_may_have_capitals()
+    {
+        ContainerDetails details = Details([("SERVICE_IGNORE", "False")]);
+
+        Assert.NotNull(Maker.Make(details));
+        Assert.Null(InstanceMaker.FindLabelFault(details));
+    }
+
+    [Fact]
+    public void Callers_of_the_service_get_a_port_of_TCP()
+    {
+        ContainerInstance made = Make(Details([]) with
+        {
+            Ports =
+            [
+                new ContainerPort { Port = 53, Protocol = "udp", HostPort = 5353 },
+                new ContainerPort { Port = 8080, HostPort = 80 },
+            ],
+        });
+
+        var znode = new ZNode("/services/web/a", new GetDataResponse(RecordCodec.Write(made), default));
+
+        Assert.Equal(80, InstanceCodec.TryRead(znode, ServiceLayout.Coordination)?.Port);
     }
 
     [Theory]

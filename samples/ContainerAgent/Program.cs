@@ -16,6 +16,9 @@ const int WrongArgument = 2;
 
 switch (args)
 {
+    case [.., "--help"]:
+        Console.WriteLine(Help.Text);
+        return 0;
     case [var address, "run", var image] when IsServer(address):
         await HostedRunner.RunAsync(address, image);
         return 0;
@@ -40,6 +43,7 @@ catch (UsageException error)
 await using var shell = new Shell();
 using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, shell.OnSignal);
 using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, shell.OnSignal);
+using var hungUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, shell.OnSignal);
 return await command.RunAsync(shell);
 
 static bool IsServer(string text) => char.IsAsciiLetterOrDigit(text.FirstOrDefault()) && text.Contains(':');

@@ -22,10 +22,10 @@ internal sealed class Shell : IAsyncDisposable
     /// <summary>Whether the process was told to stop.</summary>
     public bool IsEnding => _isEnding;
 
-    /// <summary>Called by SIGTERM and SIGINT, before <see cref="Stop"/> is cancelled.</summary>
+    /// <summary>Called by SIGTERM, SIGINT and SIGHUP, before <see cref="Stop"/> is cancelled.</summary>
     public Action? Ending { get; set; }
 
-    /// <summary>Cancelled by SIGTERM and SIGINT.</summary>
+    /// <summary>Cancelled by SIGTERM, SIGINT and SIGHUP.</summary>
     public CancellationToken Stop => _stop.Token;
 
     public void OnSignal(PosixSignalContext signal)

@@ -19,7 +19,7 @@ internal sealed class AgentCommand : ClientCommand
     public AgentCommand(Arguments arguments)
         : base(arguments)
     {
-        StateFile = arguments.TakeOption("--state");
+        StateFile = arguments.TakeText("--state");
         _engine = new DockerEngineOptions { Endpoint = TakeAddress(arguments) };
         _options = new ContainerRegistrationOptions
         {
@@ -42,6 +42,10 @@ internal sealed class AgentCommand : ClientCommand
         shell.Output.WriteReady();
         while (registrar.State is not (ContainerRegistrarState.Replaced or ContainerRegistrarState.Stopped))
             await Task.Delay(Interval, shell.Stop);
+
+        // The later agent replaces the registrations one by one. The end of this session would remove them first.
+        if (registrar.State == ContainerRegistrarState.Replaced)
+            await client.DetachAsync();
         throw new InvalidOperationException(
             $"The containers of '{registrar.Host}' are not registered any more: {registrar.State}.");
     }

@@ -11,7 +11,7 @@ internal sealed class PoolHostCommand : ClientCommand
     public PoolHostCommand(Arguments arguments)
         : base(arguments)
     {
-        StateFile = arguments.TakeOption("--state");
+        StateFile = arguments.TakeText("--state");
         _offer = new HostOffer
         {
             Name = PoolCommand.TakeName(arguments),

@@ -27,11 +27,13 @@ internal sealed record WorkRequest
     /// <summary>The id of the slice to release or to resize.</summary>
     public string? Slice { get; init; }
 
-    /// <exception cref="ArgumentException">The strategy is unknown.</exception>
+    /// <exception cref="ArgumentException">The strategy is unknown, or no amount is named.</exception>
     public SliceRequest ToClaim() => new()
     {
         Tenant = Tenant ?? "",
-        Resources = ToResources(PoolResources.None),
+        Resources = (Cpu ?? Mem ?? Disk ?? Net) is null
+            ? throw new ArgumentException("The claim names none of cpu, mem, disk and net.")
+            : ToResources(PoolResources.None),
         Priority = Priority,
         Preempts = Preempt,
         Strategy = Strategy switch

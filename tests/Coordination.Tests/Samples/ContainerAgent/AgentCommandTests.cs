@@ -60,6 +60,24 @@ public sealed class AgentCommandTests(SampleTree tree) : IClassFixture<SampleTre
         Assert.Equal((0, 0), (await next.EndAsync(), await view.EndAsync()));
     }
 
+    [Fact]
+    public async Task A_later_agent_of_the_host_takes_over_without_a_gap()
+    {
+        TestScale.SkipIfQuick();
+        string[] place = tree.NextPlace();
+        await using var engine = new OneContainerEngine();
+        await using AgentProcess earlier = await StartAgentAsync(engine, place);
+
+        // The later one never reaches an engine, so it is as slow as it can be.
+        await using AgentProcess later = AgentProcess.Start(
+            ["agent", .. place, "--engine", $"unix://{_folder.FullName}/none", "--host", "h1"]);
+        (int exitCode, _) = await earlier.FinishAsync("");
+        SampleRun listed = await AgentProcess.RunAsync(["instances", .. place]);
+
+        Assert.Equal(1, exitCode);
+        Assert.Contains(OneContainerEngine.Id, listed.Output, StringComparison.Ordinal);
+    }
+
     private static string? Op(JsonElement line) => line.GetProperty("op").GetString();
 
     private static long Zxid(JsonElement line) => line.GetProperty("zxid").GetInt64();

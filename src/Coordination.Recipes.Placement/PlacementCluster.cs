@@ -74,6 +74,7 @@ public sealed class PlacementCluster
     }
 
     /// <summary>Reads the newest map (linearizable), but no devices. You can propose changes with the result.</summary>
+    /// <remarks>All devices count as down in the result. To locate keys, use <see cref="FollowAsync"/>.</remarks>
     /// <exception cref="RequestRejectedException"><see cref="ErrorCode.NoNode"/>: there is no map.</exception>
     /// <exception cref="PlacementFormatException">The data of the znode is not a map.</exception>
     public async ValueTask<PlacementSnapshot> ReadAsync(CancellationToken cancellationToken = default) =>

@@ -30,11 +30,20 @@ internal static class DeviceLocation
     }
 
     /// <summary>Adds a device to a map, with the place and the class of its description.</summary>
-    /// <exception cref="CrushEditException">The map lacks a type of the place, or has the name already.</exception>
-    public static PlacementMap Admit(PlacementMap map, DeviceDescription device) => map.Edit(edit =>
+    /// <exception cref="CrushEditException">
+    /// The map lacks a type of the place, or has the name already. Or the place lacks a type that the rule chooses.
+    /// </exception>
+    public static PlacementMap Admit(PlacementMap map, DeviceDescription device)
     {
-        string name = device.Name ?? $"osd.{device.Id}";
-        edit.AddDevice(device.Id, device.Weight, name, Parse(device.Location));
-        return device.DeviceClass is { } deviceClass ? edit.SetDeviceClass(name, deviceClass) : edit;
-    });
+        PlacementMap next = map.Edit(edit =>
+        {
+            string name = device.Name ?? $"osd.{device.Id}";
+            edit.AddDevice(device.Id, device.Weight, name, Parse(device.Location));
+            return device.DeviceClass is { } deviceClass ? edit.SetDeviceClass(name, deviceClass) : edit;
+        });
+
+        // A map that is still too small for all replicas may grow. But one that places a first replica must go on so.
+        return next.Explain(replicas: 1) is [var problem, ..] && map.Explain(replicas: 1) is []
+            ? throw new CrushEditException(problem) : next;
+    }
 }

@@ -86,6 +86,10 @@ public sealed class PlacementMap
     private static SortedDictionary<uint, IReadOnlyList<int>> NoActing => [];
 
     /// <summary>Makes a map for replicated data.</summary>
+    /// <remarks>
+    /// If a device is down, the later ones move up, whatever the rule is. For erasure-coded data, pass the constructor
+    /// a pool with <see cref="Pool.IsErasureCoded"/>.
+    /// </remarks>
     /// <param name="crush">The hierarchy and the rules.</param>
     /// <param name="rule">The name of the rule that places the groups.</param>
     /// <param name="groups">

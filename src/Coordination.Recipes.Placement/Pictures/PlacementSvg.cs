@@ -90,7 +90,7 @@ public static class PlacementSvg
     {
         string type = row.TypeIn(snapshot.Map.Crush);
         string state = row.Item < 0 ? type : string.Join(", ", PlacementText.StateOf(snapshot, row.Item));
-        return $"{row.NameIn(snapshot.Map.Crush)}: weight {row.Weight}, {state}";
+        return $"{row.NameIn(snapshot.Map.Crush)}: weight {row.ShownWeight}, {state}";
     }
 
     /// <summary>The rectangles, lines and texts of one picture.</summary>

@@ -20,7 +20,7 @@ public static class PlacementText
             string type = row.TypeIn(crush);
             string name = new string(' ', 4 * row.Level) + (type.Length > 0 ? type + " " : "") + row.NameIn(crush);
             string[] state = row.Item < 0 ? ["", "", ""] : StateOf(snapshot, row.Item);
-            rows.Add([Number(row.Item), crush.ClassOf(row.Item) ?? "", row.Weight.ToString(), name, .. state]);
+            rows.Add([Number(row.Item), crush.ClassOf(row.Item) ?? "", row.ShownWeight, name, .. state]);
         }
 
         return Table(rows, leftAligned: [1, 3, 4, 5]);

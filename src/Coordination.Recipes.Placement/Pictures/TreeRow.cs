@@ -9,6 +9,9 @@ namespace Coordination.Recipes.Placement;
 /// <param name="Weight">Its weight in the bucket above, or its own for a root.</param>
 internal readonly record struct TreeRow(int Item, int Level, Weight Weight)
 {
+    /// <summary>The weight as text. That of a text map would be negative from 32,768 on.</summary>
+    public string ShownWeight => WeightText.Format(Weight.Fixed / 65536f, decimals: 5);
+
     /// <summary>Lists the hierarchy, each bucket before its contents, without the shadows of classes.</summary>
     public static List<TreeRow> All(CrushMap map)
     {

@@ -54,6 +54,23 @@ public sealed class VerdictTests
         Assert.Contains(24, map.Devices);
     }
 
+    [Theory]
+    [InlineData(4, "root=default host=new", 1.0, false)]
+    [InlineData(1, "root=default host=new", 1.0, false)]
+    [InlineData(4, "root=default rack=other host=new", 0.0, true)]
+    [InlineData(1, "root=default rack=other host=new", 1.0, true)]
+    [InlineData(4, "host=host0", 1.0, true)]
+    public void A_device_is_admitted_only_into_a_failure_domain_of_the_rule(
+        int racks, string location, double weight, bool isAdmitted)
+    {
+        var device = new DeviceDescription { Id = 24, Location = location, Weight = weight };
+
+        Exception? refusal = Record.Exception(() => DeviceLocation.Admit(Racks.Map(racks), device));
+
+        Assert.Equal(isAdmitted, refusal is null);
+        Assert.True(isAdmitted || refusal is CrushEditException { Message: var why } && why.Contains("type rack"));
+    }
+
     [Fact]
     public void What_crush_refuses_is_told_and_left_out()
     {

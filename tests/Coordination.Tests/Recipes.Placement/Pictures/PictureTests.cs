@@ -18,6 +18,16 @@ public sealed class PictureTests
         "r", groups: 64, replicas: 1);
 
     [Fact]
+    public void A_large_weight_is_not_shown_as_a_negative_one()
+    {
+        PlacementMap map = Racks.Map().Edit(edit => edit.Reweight("osd.0", 20_000.0).Reweight("osd.23", 20_000.0));
+        PlacementSnapshot snapshot = Snapshots.Of(map, Enumerable.Range(0, 24));
+
+        Assert.Contains(" 40022.00000 ", PlacementText.Tree(snapshot), StringComparison.Ordinal);
+        Assert.Contains("weight 40022.00000", PlacementSvg.Tree(snapshot), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_tree_is_shown_as_text()
     {
         PlacementSnapshot snapshot = Snapshots.Of(Small.With(DeviceStanding.Absent, 2), 0, 1);

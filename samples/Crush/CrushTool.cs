@@ -12,18 +12,35 @@ internal static class CrushTool
         string command = words.IsEmpty ? "" : words[0];
         try
         {
-            if (TryRun(command, new Arguments(words.IsEmpty ? words : words[1..]), input, output, errors))
+            bool isKnown = words is [.., "--help"]
+                ? TryRun("help", new Arguments([]), input, output, errors)
+                : TryRun(command, new Arguments(words.IsEmpty ? words : words[1..]), input, output, errors);
+            output.Flush();
+            if (isKnown)
                 return Done;
         }
         catch (Exception problem) when (problem is UsageException or InvalidOperationException or FormatException
             or ArgumentException or IOException or UnauthorizedAccessException or JsonException
             or KeyNotFoundException)
         {
+            TryFlush(output); // The answers before a wrong line of the input.
             errors.WriteLine($"crush: {problem.Message}");
             return Failed;
         }
-        errors.WriteLine("crush test|compile|decompile|build|edit|compare|tree|dump|check|osdmap|prim|bench ...");
+        errors.WriteLine(Help.Text);
         return NotSupported;
+    }
+
+    private static void TryFlush(TextWriter output)
+    {
+        try
+        {
+            output.Flush();
+        }
+        catch (IOException)
+        {
+            // The output is full or closed, and the tool fails in any case.
+        }
     }
 
     private static bool TryRun(
@@ -68,6 +85,9 @@ internal static class CrushTool
                 return true;
             case "bench":
                 BenchCommand.Run(arguments, output);
+                return true;
+            case "help":
+                output.WriteLine(Help.Text);
                 return true;
             default:
                 return false;

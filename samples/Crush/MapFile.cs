@@ -30,11 +30,12 @@ internal static class MapFile
     public static void WriteText(CrushMap map, Arguments arguments, TextWriter output)
     {
         string text = CrushText.Decompile(map, TakeRelease(arguments));
-        if (arguments.TakeOption("-o") is { } path)
-            File.WriteAllText(path, text);
-        else
-            output.Write(text);
+        string? path = arguments.TakeOption("-o");
         arguments.ExpectEnd();
+        if (path is null)
+            output.Write(text);
+        else
+            File.WriteAllText(path, text);
     }
 
     public static CephRelease TakeRelease(Arguments arguments) => arguments.TakeInt("--compat", 20) switch

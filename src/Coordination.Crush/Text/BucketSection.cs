@@ -25,7 +25,10 @@ internal sealed class BucketSection(
     {
         Token type = reader.TakeName("the type of a bucket"), name = reader.TakeName("the name of a bucket");
         if (!draft.TypeNames.TryGetId(type.Text, out _))
-            throw type.Error($"type '{type.Text}' is not defined");
+        {
+            throw type.Error(type.Text is "device" or "type" or "tunable"
+                ? $"a {type.Text} must come before all buckets" : $"type '{type.Text}' is not defined");
+        }
         reader.Expect("{");
         var definition = new BucketDefinition { Type = type, Name = name };
         while (reader.TryTake("id"))

@@ -33,7 +33,7 @@ internal sealed class TokenReader
                 _ => LengthOfWord(text[at..]),
             };
             if (length == 0)
-                throw CrushFormatException.InText($"unexpected character U+{(int)c:X4}", line, at - lineStart + 1, at);
+                throw CrushFormatException.InText($"unexpected character {Describe(c)}", line, at - lineStart + 1, at);
             if (c != '#' && !char.IsWhiteSpace(c))
                 _tokens.Add(new Token(text.Slice(at, length).ToString(), line, at - lineStart + 1, at));
             at += length;
@@ -101,4 +101,6 @@ internal sealed class TokenReader
         int length = text.IndexOf('\n');
         return length < 0 ? text.Length : length;
     }
+
+    private static string Describe(char c) => c is > ' ' and <= '~' ? $"U+{(int)c:X4} '{c}'" : $"U+{(int)c:X4}";
 }

@@ -201,6 +201,8 @@ public sealed partial class TcpBalancer : IAsyncDisposable
             TellAcceptFailed).RunAsync(_closing.Token);
         BalancerTelemetry.Add(this);
         Log.Listening(_logger, EndPoint);
+        if (!View.HasQuorum)
+            Log.QuorumLost(_logger, _options.Quorum);
     }
 
     // An error of a socket is one of the system, such as a lack of handles. Any other is a bug.

@@ -4,6 +4,7 @@ using Coordination.Recipes.VirtualIp.Balancing;
 using Coordination.Recipes.VirtualIp.Tracking;
 using Coordination.Tests.Client.Scripted;
 using Coordination.Tests.Ensemble;
+using Coordination.Transports.InMemory;
 
 namespace Coordination.Tests.VirtualIp.Balancing;
 
@@ -50,6 +51,25 @@ public sealed class BalancerStartTests
 
         Assert.Equal(SocketError.ConnectionRefused, before);
         Assert.NotEqual(SocketError.ConnectionRefused, await ConnectAsync());
+    }
+
+    [Fact]
+    public async Task A_start_without_any_server_is_warned_of()
+    {
+        await using var ensemble = InMemoryEnsemble.Start();
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(ensemble.Transport, null, Token);
+        var log = new RecordingLogger();
+        var options = new TcpBalancerOptions
+        {
+            EndPoint = _endPoint,
+            Service = "misspelt",
+            LoggerFactory = log,
+            TimeProvider = new ManualClock(), // With it, each line is written at once.
+        };
+
+        await using TcpBalancer balancer = await TcpBalancer.StartAsync(options, client, Token);
+
+        Assert.Single(log.Lines, static line => line.Id == BalancerEventIds.QuorumLost);
     }
 
     [Fact]

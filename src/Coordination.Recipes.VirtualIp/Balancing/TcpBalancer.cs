@@ -200,9 +200,9 @@ public sealed partial class TcpBalancer : IAsyncDisposable
             _listener, _connections, _options.MaxConnections, _options.TimeProvider, Serve,
             TellAcceptFailed).RunAsync(_closing.Token);
         BalancerTelemetry.Add(this);
-        Log.Listening(_logger, EndPoint);
         if (!View.HasQuorum)
             Log.QuorumLost(_logger, _options.Quorum);
+        Log.Listening(_logger, EndPoint);
     }
 
     // An error of a socket is one of the system, such as a lack of handles. Any other is a bug.

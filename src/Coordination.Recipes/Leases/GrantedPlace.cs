@@ -165,10 +165,7 @@ internal sealed class GrantedPlace : IGuardingLease, IZnodeFollower, IYoungLease
             if (_loss is not null)
                 return _loss;
             _loss = new LossSignal(_line.Client, Contender.Session, _logger);
-            if (_isGivenUp)
-                _loss.Stop();
-            else if (_isLost)
-                _loss.Declare();
+            _loss.CatchUp(_isGivenUp, _isLost);
             return _loss;
         }
     }

@@ -15,6 +15,7 @@ internal sealed partial class LossSignal : IThreadPoolWorkItem
     private readonly IWorkScheduler _scheduler;
     private readonly ILogger _logger;
     private readonly IOwnLoss? _loss;
+    private readonly CancellationToken _sessionLost;
     private readonly CancellationTokenRegistration _session;
     private int _isStopped;
 
@@ -30,8 +31,9 @@ internal sealed partial class LossSignal : IThreadPoolWorkItem
         : this(client, logger)
     {
         _loss = session as IOwnLoss;
+        _sessionLost = session.OwnLost();
         // Not null: it is the state handed over.
-        _session = session.OwnLost().UnsafeRegister(static state => ((LossSignal)state!).OnSessionLost(), this);
+        _session = _sessionLost.UnsafeRegister(static state => ((LossSignal)state!).OnSessionLost(), this);
     }
 
     public CancellationToken Token { get; }
@@ -41,6 +43,24 @@ internal sealed partial class LossSignal : IThreadPoolWorkItem
     {
         _session.Unregister(); // A lost lease may never be given back, and the session may stand for months.
         _scheduler.PostApart(this);
+    }
+
+    /// <summary>
+    /// Brings a new signal up to date, before anybody has its token. Then no callback can run, so the token of a lease
+    /// that is lost already is cancelled at once.
+    /// </summary>
+    public void CatchUp(bool isGivenUp, bool isLost)
+    {
+        if (isGivenUp)
+        {
+            Stop();
+        }
+        else if (isLost || _sessionLost.IsCancellationRequested)
+        {
+            _session.Unregister();
+            _own.Cancel();
+            _source.Cancel();
+        }
     }
 
     /// <summary>The lease was given back: the token is not cancelled after this.</summary>

@@ -236,10 +236,7 @@ internal sealed class OwnSlice(ICoordinationClient client, ZPath path, string? k
                 return _loss;
             _loss = _session is { } session
                 ? new LossSignal(client, session, logger) : new LossSignal(client, logger);
-            if (_isGivenUp)
-                _loss.Stop();
-            else if (_isLost)
-                _loss.Declare();
+            _loss.CatchUp(_isGivenUp, _isLost);
             return _loss;
         }
     }

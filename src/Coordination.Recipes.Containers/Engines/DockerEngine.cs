@@ -112,6 +112,8 @@ public sealed class DockerEngine : IContainerEngine
     public async ValueTask<string> CreateAsync(ContainerSpec spec, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(spec);
+        if (spec.HealthCheck is { Command.Count: 0 }) // Docker 20.10 takes it, and crashes at the first check.
+            throw new ArgumentException("The health check has no command.", nameof(spec));
         CreateContainerResponse created = await DockerFailure.TranslateAsync(
             _docker.Containers.CreateContainerAsync(SpecWriter.Create(spec), cancellationToken),
             ContainerEngineError.NoSuchImage, cancellationToken).ConfigureAwait(false);

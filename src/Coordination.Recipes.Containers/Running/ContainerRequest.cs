@@ -61,6 +61,8 @@ public sealed record ContainerRequest
             return $"The container '{Name}' has no image.";
         if (Spec.Name is not null && Spec.Name != Name)
             return $"The container has the name '{Spec.Name}', and its request '{Name}'. Leave out the first.";
+        if (Spec.HealthCheck is { Command.Count: 0 })
+            return $"The health check of the container '{Name}' has no command."; // Docker 20.10 crashes at it.
         if (!Enum.IsDefined(Restart))
             return $"Restart is {Restart}; it must be Always, OnFailure or Never.";
         return Claim is { } claim && string.IsNullOrWhiteSpace(claim.Id)

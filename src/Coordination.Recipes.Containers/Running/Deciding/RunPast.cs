@@ -62,19 +62,17 @@ internal sealed record RunPast
         End = told.State is ContainerRunState.Succeeded or ContainerRunState.Failed ? told.State : told.EndedAs,
         WasStarted = told.StartedWork is not null,
         FailureCount = told.FailureCount,
-        Problem = told.State == ContainerRunState.Unknown ? "" : told.Problem, // It may be about a failed look.
+
+        // In these states it may be about a failed look or a wait.
+        Problem = told.State is ContainerRunState.Unknown or ContainerRunState.Pending ? "" : told.Problem,
         LogTail = told.LogTail,
     };
 
     /// <summary>The request has changed.</summary>
     /// <param name="isSameWork">Whether it asks for the same as before, so that it is not done again.</param>
-    public RunPast AfterChange(bool isSameWork) => None with
-    {
-        Limits = Limits,
-        InterruptedId = InterruptedId,
-        End = isSameWork ? End : null,
-        WasStarted = isSameWork && WasStarted,
-    };
+    public RunPast AfterChange(bool isSameWork) => isSameWork && End is not null
+        ? this // Work that has ended keeps its reason.
+        : None with { Limits = Limits, InterruptedId = InterruptedId, WasStarted = isSameWork && WasStarted };
 
     /// <summary>Somebody has removed a container that must not be started again.</summary>
     public RunPast AfterRemoval() => this with
@@ -119,7 +117,9 @@ internal sealed record RunPast
     /// </summary>
     public static string? FailureOf(ContainerDetails ended, ContainerRestart restart)
     {
-        if (ended.WasOutOfMemory)
+        // The kernel may have killed only a child, and the work has gone on without it.
+        bool isFailure = ended.ExitCode != 0 || restart == ContainerRestart.Always;
+        if (ended.WasOutOfMemory && isFailure)
             return "The container used too much memory.";
 
         // An unhealthy container was stopped for that, and may end with any exit code. Its health is what it was then.
@@ -127,8 +127,7 @@ internal sealed record RunPast
             return "The health check of the container failed.";
         if (ended.Problem.Length > 0)
             return ended.Problem;
-        return ended.ExitCode != 0 || restart == ContainerRestart.Always
-            ? $"The container ended with exit code {ended.ExitCode}." : null;
+        return isFailure ? $"The container ended with exit code {ended.ExitCode}." : null;
     }
 
     private static TimeSpan TimeOf(ContainerDetails ended) =>

@@ -115,7 +115,8 @@ internal static class RunRule
     private static RunDecision? HoldBack(RunSight sight) => sight switch
     {
         { IsClaimed: null } => new(RunStep.Rest, ContainerRunState.Pending, Until: null, sight.ClaimProblem),
-        { MayStart: false } => Rest(ContainerRunState.Pending),
+        { WaitsFor: { } other } =>
+            new(RunStep.Rest, ContainerRunState.Pending, Until: null, $"It waits for '{other}' of its group."),
         _ => null,
     };
 

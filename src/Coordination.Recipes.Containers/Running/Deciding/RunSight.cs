@@ -26,8 +26,8 @@ internal sealed record RunSight
     /// <summary>What the labels of the container say; null if the container is not one of this runner.</summary>
     public RunTag? Tag { get; init; }
 
-    /// <summary>Whether those before it in its group run.</summary>
-    public bool MayStart { get; init; } = true;
+    /// <summary>The name of a container before it in its group that does not run; null if all do.</summary>
+    public string? WaitsFor { get; init; }
 
     /// <summary>Whether those after it in its group have stopped, if they are to stop too.</summary>
     public bool MayStop { get; init; } = true;

@@ -97,7 +97,7 @@ internal sealed class RunActor(
         RunWish wish = sight.Wish ?? throw new InvalidOperationException("Nothing is asked.");
         var environment = new Dictionary<string, string>(spec.Environment);
         if (request.Claim is { FencingToken: > 0 } claim)
-            environment.TryAdd(TokenVariable, $"{claim.FencingToken}");
+            environment[TokenVariable] = $"{claim.FencingToken}"; // A scheduler may pass on its own.
         try
         {
             await engine.CreateAsync(

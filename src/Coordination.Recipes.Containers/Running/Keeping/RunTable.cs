@@ -257,8 +257,8 @@ internal sealed class RunTable(string runner)
                 ClaimProblem = run.ClaimProblem,
                 Container = container,
                 Tag = tag,
-                MayStart = !Array.Exists(
-                    group, one => one.Order < run.Order && !one.IsLeavingFor(run) && !one.HasBegun),
+                WaitsFor = group.Where(one => one.Order < run.Order && !one.IsLeavingFor(run) && !one.HasBegun)
+                    .MinBy(static one => one.Order)?.Name,
                 MayStop = !Array.Exists(
                     group, one => one.Order > run.Order && one.IsLeavingFor(run) && one.MayStillRun),
                 Past = run.Past,

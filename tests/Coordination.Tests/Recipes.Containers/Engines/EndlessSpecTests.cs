@@ -14,13 +14,18 @@ public sealed class EndlessSpecTests
     public async Task The_endless_times_of_a_health_check_are_sent_as_many_years(long ticks)
     {
         var never = new TimeSpan(ticks);
-        var check = new ContainerHealthCheck { Command = [], Interval = never, Timeout = never, StartPeriod = never };
+        ContainerHealthCheck check =
+            new() { Command = ["a"], Interval = never, Timeout = never, StartPeriod = never };
 
         JsonNode? sent = await CreateAsync(new ContainerSpec { Image = "web", HealthCheck = check });
 
         foreach (string time in (string[])["Interval", "Timeout", "StartPeriod"])
             Assert.InRange((long?)sent?["Healthcheck"]?[time] ?? 0, 10 * YearNs, long.MaxValue);
     }
+
+    [Fact]
+    public Task A_health_check_without_a_command_is_not_sent() => Assert.ThrowsAsync<ArgumentException>(
+        () => CreateAsync(new ContainerSpec { Image = "web", HealthCheck = new() { Command = [] } }));
 
     [Fact]
     public async Task Endless_processor_time_does_not_turn_negative()

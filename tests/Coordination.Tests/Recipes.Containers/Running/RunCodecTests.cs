@@ -78,7 +78,8 @@ public sealed class RunCodecTests
     public void The_times_of_a_health_check_can_be_infinite()
     {
         TimeSpan never = Timeout.InfiniteTimeSpan;
-        var check = new ContainerHealthCheck { Command = [], Interval = never, Timeout = never, StartPeriod = never };
+        ContainerHealthCheck check =
+            new() { Command = ["a"], Interval = never, Timeout = never, StartPeriod = never };
         byte[] written = RunCodec.Write(Full with { Spec = Full.Spec with { HealthCheck = check } });
 
         ContainerHealthCheck? read = RunCodec.ReadRequest(Znode(written)).Request?.Spec.HealthCheck;

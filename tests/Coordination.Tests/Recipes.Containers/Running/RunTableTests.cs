@@ -73,7 +73,7 @@ public sealed class RunTableTests
 
         HostedRun second = table.Take(requests, isHostKnown: true)[1].Run;
 
-        Assert.Equal(mayStart, table.See(second, container: null, TimeSpan.Zero).Sight.MayStart);
+        Assert.Equal(mayStart, table.See(second, container: null, TimeSpan.Zero).Sight.WaitsFor is null);
     }
 
     private static HostedRun Ask(RunTable table, ContainerRequest request, long revision)

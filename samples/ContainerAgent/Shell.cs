@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Coordination.Samples.ContainerAgent.Lines;
 using Coordination.Samples.Recipes;
+using Coordination.Samples.Recipes.CommandLine;
 using Coordination.Samples.Server;
 using Microsoft.Extensions.Logging;
 
@@ -14,7 +15,7 @@ internal sealed class Shell : IAsyncDisposable
     private volatile bool _isEnding;
 
     /// <summary>Standard output.</summary>
-    public LineWriter Output { get; } = new(Console.OpenStandardOutput());
+    public LineWriter Output { get; } = new(new StandardOutput());
 
     /// <summary>The log, on standard error. It has warnings and errors alone.</summary>
     public ILoggerFactory Logs { get; } = StandardErrorLogs.Create(LogLevel.Warning);

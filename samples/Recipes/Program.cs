@@ -7,6 +7,12 @@ using Coordination.Samples.Recipes.Events;
 
 const int WrongArgument = 2;
 
+if (args.TakeWhile(static word => word != "--").LastOrDefault() == "--help")
+{
+    Console.WriteLine(Help.Text);
+    return 0;
+}
+
 RecipeCommand command;
 CommonOptions common;
 try
@@ -25,7 +31,8 @@ catch (UsageException error)
     return WrongArgument;
 }
 
-await using var shell = new Shell(common, new EventWriter(Console.OpenStandardOutput(), common.Id));
+await using var shell = new Shell(common, new EventWriter(new StandardOutput(), common.Id));
 using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, shell.OnSignal);
 using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, shell.OnSignal);
+using var hungUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, shell.OnSignal);
 return await shell.RunAsync(command);

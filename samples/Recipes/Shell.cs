@@ -1,8 +1,11 @@
 using System.Runtime.InteropServices;
 using Coordination.Samples.Recipes.CommandLine;
 using Coordination.Samples.Recipes.Events;
+using Coordination.Samples.Server;
 using Coordination.Transports.InMemory;
 using Coordination.Transports.Tcp.Client;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Coordination.Samples.Recipes;
 
@@ -23,14 +26,16 @@ internal sealed class Shell(CommonOptions common, EventWriter events) : IAsyncDi
     private readonly CancellationTokenSource _stop = new();
     private readonly CancellationTokenSource _stopSoon = new();
     private readonly CancellationTokenSource _lastMoment = new();
+    private readonly ILoggerFactory _logs =
+        common.Logs ? StandardErrorLogs.Create(LogLevel.Warning) : NullLoggerFactory.Instance;
     private Timer? _exit;
-    private bool _isLost;
+    private volatile bool _hasFailed;
 
     public string Id => common.Id;
 
     public EventWriter Events => events;
 
-    /// <summary>Cancelled by SIGTERM and SIGINT, and with <c>--once</c> by the loss of the session.</summary>
+    /// <summary>Cancelled by a signal or a failed output, and with <c>--once</c> by the loss of the session.</summary>
     public CancellationToken Stop => _stop.Token;
 
     /// <summary>
@@ -52,6 +57,7 @@ internal sealed class Shell(CommonOptions common, EventWriter events) : IAsyncDi
 
     public async Task<int> RunAsync(RecipeCommand command)
     {
+        events.Failed += OnOutputFailed;
         using CancellationTokenRegistration soon =
             _stop.Token.Register(() => _stopSoon.CancelAfter(EndLimits.LastAnswer));
         await using InMemoryEnsemble? own = common.Connect is null ? InMemoryEnsemble.Start() : null;
@@ -67,11 +73,11 @@ internal sealed class Shell(CommonOptions common, EventWriter events) : IAsyncDi
                 return _stop.IsCancellationRequested ? 0 : Unreachable;
             events.Write(new RecipeEvent { Event = "ready" });
             int code = await FollowedAsync(client, command);
-            return _isLost ? Failed : code;
+            return _hasFailed ? Failed : code;
         }
         catch (OperationCanceledException) when (_stop.IsCancellationRequested)
         {
-            return _isLost ? Failed : 0;
+            return _hasFailed ? Failed : 0;
         }
         catch (Exception error) when (error is CoordinationException or InvalidOperationException or IOException)
         {
@@ -102,6 +108,15 @@ internal sealed class Shell(CommonOptions common, EventWriter events) : IAsyncDi
         _lastMoment.Dispose();
         _stop.Dispose();
         _stopSoon.Dispose();
+        _logs.Dispose();
+    }
+
+    // The writer holds its lock here, so the callbacks of the token run on another thread.
+    private void OnOutputFailed(Exception failure)
+    {
+        Console.Error.WriteLine(failure.Message);
+        _hasFailed = true;
+        _ = _stop.CancelAsync();
     }
 
     // No release is reported while a command still runs under the lease.
@@ -120,8 +135,10 @@ internal sealed class Shell(CommonOptions common, EventWriter events) : IAsyncDi
             SessionTimeout = common.SessionTimeout,
             CloseTimeout = EndLimits.Close,
             MaxReconnectDelay = MaxReconnectDelay,
+            LoggerFactory = _logs,
         };
-        return CoordinationClient.Start([own?.Transport ?? new TcpTransport(common.Connect!)], options);
+        var tcp = new TcpClientOptions { LoggerFactory = _logs };
+        return CoordinationClient.Start([own?.Transport ?? new TcpTransport(common.Connect!, tcp)], options);
     }
 
     private async Task<bool> IsConnectedAsync(CoordinationClient client)
@@ -171,7 +188,7 @@ internal sealed class Shell(CommonOptions common, EventWriter events) : IAsyncDi
                 events.Write(new RecipeEvent { Event = "connection", State = state });
                 if (seen == ConnectionState.Lost && common.Once)
                 {
-                    _isLost = true;
+                    _hasFailed = true;
                     _stop.Cancel();
                 }
             }

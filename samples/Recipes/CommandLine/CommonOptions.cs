@@ -8,8 +8,9 @@ namespace Coordination.Samples.Recipes.CommandLine;
 /// <param name="SessionTimeout">The session time-out to ask for.</param>
 /// <param name="Wait">The longest time to wait for a server; zero for ever.</param>
 /// <param name="Once">Whether to end when the session is lost.</param>
+/// <param name="Logs">Whether the warnings of the library go to standard error.</param>
 internal sealed record CommonOptions(
-    ConnectionString? Connect, string Id, TimeSpan SessionTimeout, TimeSpan Wait, bool Once)
+    ConnectionString? Connect, string Id, TimeSpan SessionTimeout, TimeSpan Wait, bool Once, bool Logs)
 {
     private const int DefaultSessionMs = 10_000;
     private const int MostSessionMs = 86_400_000;
@@ -25,6 +26,7 @@ internal sealed record CommonOptions(
             arguments.TakeOption("--id") ?? $"{Environment.MachineName}-{Environment.ProcessId}",
             TimeSpan.FromMilliseconds(arguments.TakeNumber("--session-ms", DefaultSessionMs, least: 50, MostSessionMs)),
             TimeSpan.FromMilliseconds(arguments.TakeNumber("--wait-ms", DefaultWaitMs)),
-            arguments.TakeFlag("--once"));
+            arguments.TakeFlag("--once"),
+            arguments.TakeFlag("--log"));
     }
 }

@@ -12,11 +12,14 @@ namespace Coordination.Samples.Recipes.Commands;
 internal static partial class ChildCommand
 {
     private const int SigKill = 9;
+    private const int SigPipe = 13;
     private const int SigTerm = 15;
     private const string TokenVariable = "COORDINATION_FENCING_TOKEN";
 
     // The command replaces the shell, so it has the shell's process id and exit code. The code is 127 if it is missing.
     private const string Launch = "exec \"$0\" \"$@\" >&2";
+
+    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(20);
 
     /// <summary>Runs the command to its end, and returns its exit code.</summary>
     /// <param name="command">The program and its arguments.</param>
@@ -27,27 +30,53 @@ internal static partial class ChildCommand
     {
         var start = new ProcessStartInfo("/bin/sh", ["-c", Launch, .. command]);
         start.Environment[TokenVariable] = held.Lease.FencingToken.ToString(CultureInfo.InvariantCulture);
+        StopIgnoringClosedPipes();
         using Process child = Process.Start(start)!; // Not null: this always starts a new process.
-        using CancellationTokenRegistration end = ends.Register(() => _ = SendSignal(child.Id, SigTerm));
-        // If the command does not end by itself, it is killed. Otherwise it would go on without its lease.
-        await using var kill = new Timer(_ => Kill(child), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        var others = new Descendants(child.Id);
+        using CancellationTokenRegistration end = ends.Register(() => Signal(child, others, SigTerm));
+        // If this process must end, a command that does not is killed. Otherwise it would go on without its lease.
+        await using var kill = new Timer(
+            _ => Signal(child, others, SigKill), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         using CancellationTokenRegistration stop =
             shell.Stop.Register(() => kill.Change(EndLimits.Grace, Timeout.InfiniteTimeSpan));
         using CancellationTokenRegistration last = shell.LastMoment.Register(() =>
         {
-            Kill(child);
+            Signal(child, others, SigKill);
             if (!child.WaitForExit(EndLimits.LastWord))
                 Environment.Exit(0); // Without an event: nothing is released while the command runs.
         });
         await child.WaitForExitAsync(CancellationToken.None);
+        if (ends.IsCancellationRequested)
+            await EndAsync(others, held.Lease);
         return child.ExitCode;
     }
 
-    private static void Kill(Process child)
+    // The command may end its own processes in good order. So they get only SIGKILL together with it.
+    private static void Signal(Process child, Descendants others, int signal)
     {
+        int[] running = others.Find();
         if (!child.HasExited)
-            _ = SendSignal(child.Id, SigKill); // Process.Kill throws if it lacks the permission.
+            _ = SendSignal(child.Id, signal); // Process.Kill throws if it lacks the permission.
+        foreach (int other in signal == SigKill ? running : [])
+            _ = SendSignal(other, SigKill);
     }
+
+    /// <summary>Ends what an interrupted command has left running. The lease is kept meanwhile.</summary>
+    private static async Task EndAsync(Descendants others, ILease lease)
+    {
+        foreach (int other in others.Find())
+            _ = SendSignal(other, SigTerm);
+        while (lease.IsHeld && others.Find().Length > 0)
+            await Task.Delay(Look);
+    }
+
+    // .NET ignores SIGPIPE, and a command would inherit that: a loop before "| head" would never end. A handler is not
+    // inherited. This one has no effect: getpid(2), which is safe to call there.
+    private static void StopIgnoringClosedPipes() =>
+        _ = SetHandler(SigPipe, NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "getpid"));
+
+    [LibraryImport("libc", EntryPoint = "signal")]
+    private static partial nint SetHandler(int signal, nint handler);
 
     [LibraryImport("libc", EntryPoint = "kill")]
     private static partial int SendSignal(int process, int signal);

@@ -110,7 +110,7 @@ internal sealed class ConfigCommand : RecipeCommand
         shell.Events.Write(new RecipeEvent { Event = "broken", Version = version, Error = failure.Message });
     }
 
-    private static string FormatOf(ZPath path) => Path.GetExtension(path.Name.ToString()) switch
+    private static string FormatOf(ZPath path) => Path.GetExtension(path.Name.ToString()).ToLowerInvariant() switch
     {
         ".json" => "json",
         ".properties" => "properties",

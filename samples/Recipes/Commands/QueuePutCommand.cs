@@ -24,14 +24,28 @@ internal sealed class QueuePutCommand : RecipeCommand
     public override async Task<int> RunAsync(Shell shell, ICoordinationClient client)
     {
         DistributedQueue queue = client.Queue(_path, new QueueOptions { Id = shell.Id });
-        using var input = new StreamReader(Console.OpenStandardInput());
-        // A read from a terminal or a pipe cannot be cancelled, only abandoned.
-        while (await input.ReadLineAsync(CancellationToken.None).AsTask().WaitAsync(shell.Stop) is { } item)
+        using var input = new StreamReader(
+            Console.OpenStandardInput(), new UTF8Encoding(false, throwOnInvalidBytes: true));
+        while (await ReadAsync(input, shell.Stop) is { } item)
         {
             await queue.PutAsync(Encoding.UTF8.GetBytes(item), _options, shell.StopSoon);
             shell.Events.Write(new RecipeEvent { Event = "put", Item = item });
         }
 
         return 0;
+    }
+
+    private static async Task<string?> ReadAsync(StreamReader input, CancellationToken stop)
+    {
+        stop.ThrowIfCancellationRequested();
+        try
+        {
+            // A read from a terminal or a pipe cannot be cancelled, only abandoned.
+            return await input.ReadLineAsync(CancellationToken.None).AsTask().WaitAsync(stop);
+        }
+        catch (DecoderFallbackException wrong)
+        {
+            throw new IOException($"The input is not UTF-8. {wrong.Message}", wrong);
+        }
     }
 }

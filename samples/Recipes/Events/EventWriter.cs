@@ -14,6 +14,9 @@ internal sealed class EventWriter(Stream output, string id)
     private HeldLease? _held;
     private bool _isFinished;
 
+    /// <summary>Raised once if a line cannot be written, as to a closed pipe. No line follows.</summary>
+    public event Action<Exception>? Failed;
+
     /// <summary>The time of CLOCK_MONOTONIC, in seconds.</summary>
     public static double Now => Stopwatch.GetTimestamp() / (double)Stopwatch.Frequency;
 
@@ -62,7 +65,7 @@ internal sealed class EventWriter(Stream output, string id)
             Put(line with { Id = id, T = Now }, EventContext.Default.SnapshotLine);
     }
 
-    /// <summary>Writes that a lease is held. Returns false, and writes nothing, if it is lost already.</summary>
+    /// <summary>Writes that a lease is held. Returns false if it is lost already, or if nobody is told.</summary>
     public bool Begin(HeldLease held, string what, TimeProvider clock)
     {
         lock (_sync)
@@ -73,7 +76,7 @@ internal sealed class EventWriter(Stream output, string id)
                 return false;
             _held = held;
             Put(line);
-            return true;
+            return !_isFinished;
         }
     }
 
@@ -170,7 +173,15 @@ internal sealed class EventWriter(Stream output, string id)
         if (_isFinished)
             return;
         byte[] text = [.. JsonSerializer.SerializeToUtf8Bytes(line, type), (byte)'\n'];
-        output.Write(text);
-        output.Flush();
+        try
+        {
+            output.Write(text);
+            output.Flush();
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            _isFinished = true;
+            Failed?.Invoke(failure);
+        }
     }
 }

@@ -63,6 +63,7 @@ public sealed class HoldingCommandTests : CommandTests
     [Theory]
     [InlineData("trap 'exit 9' TERM; echo up; while :; do sleep 0.01; done", 600_000)]
     [InlineData("trap '' TERM; echo up; while :; do sleep 0.01; done", 16_000)] // It is killed after half of it.
+    [InlineData("sh -c 'echo up; exec sleep 600'; echo after", 600_000)] // The script leaves its child behind.
     public async Task A_command_ends_with_the_process_that_runs_it(string script, int endMs)
     {
         Process holder = StartLimited(endMs, "lock", "--path", "/held", "--", "sh", "-c", script);
@@ -75,6 +76,14 @@ public sealed class HoldingCommandTests : CommandTests
         Assert.Equal(0, holder.ExitCode);
         // Both write there: it ends when neither is left.
         Assert.Equal("", await PatientlyAsync(holder.StandardError.ReadToEndAsync));
+    }
+
+    [Fact]
+    public async Task A_command_ends_at_a_closed_pipe_as_it_does_elsewhere()
+    {
+        SampleRun run = await RunAsync("lock", "--path", "/held", "--", "sh", "-c", "yes | head -1");
+
+        Assert.Equal((0, "y\n"), (run.ExitCode, run.Errors));
     }
 
     [Fact]

@@ -24,6 +24,21 @@ public sealed class QueueCommandTests : CommandTests
     }
 
     [Fact]
+    public async Task No_item_is_completed_when_nobody_reads_the_output()
+    {
+        Process taker = Start("queue", "take", "--path", "/queue");
+        await EventAsync(taker, "ready");
+        taker.StandardOutput.Close();
+
+        await TypeAsync("a\n", "queue", "put", "--path", "/queue");
+        await ExitAsync(taker);
+        SampleRun next = await RunAsync("queue", "take", "--path", "/queue", "--count", "1");
+
+        Assert.Equal(1, taker.ExitCode);
+        Assert.Equal(["a", "a"], Events(next).Skip(1).Select(Item));
+    }
+
+    [Fact]
     public async Task What_a_killed_process_had_is_given_out_again()
     {
         TestScale.SkipIfQuick();

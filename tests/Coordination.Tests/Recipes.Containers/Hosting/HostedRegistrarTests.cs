@@ -73,7 +73,9 @@ public sealed class HostedRegistrarTests
         await using ContainerRegistrar registrar = Start(world);
         await using ContainerRunner runner = world.Start();
         IHealthCheck[] checks =
-            [new ContainerRegistrationHealth(Hosted(world, registrar)), new ContainerRunnerHealth(Hosted(world, runner))];
+        [
+            new ContainerRegistrationHealth(Hosted(world, registrar)), new ContainerRunnerHealth(Hosted(world, runner)),
+        ];
         await world.PassAsync(1);
         Assert.Equal([HealthStatus.Healthy, HealthStatus.Healthy], await Task.WhenAll(checks.Select(CheckAsync)));
 

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text.Json.Serialization;
 
 namespace Coordination;
 
@@ -13,6 +14,7 @@ namespace Coordination;
 /// <para>Each conversion checks the path, so keep a <see cref="ZPath"/> that you use often. Only the path of a
 /// sequential znode may end with a slash: see <see cref="SequentialPrefix"/>.</para>
 /// </remarks>
+[JsonConverter(typeof(ZPathJsonConverter))]
 public readonly struct ZPath : IEquatable<ZPath>, IComparable<ZPath>
 {
     private readonly string? _value;

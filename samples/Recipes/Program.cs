@@ -31,7 +31,9 @@ catch (UsageException error)
     return WrongArgument;
 }
 
-await using var shell = new Shell(common, new EventWriter(new StandardOutput(), common.Id));
+// A command under a lock does its work also if nobody reads the events.
+Stream output = args.Contains("--") ? Console.OpenStandardOutput() : new StandardOutput();
+await using var shell = new Shell(common, new EventWriter(output, common.Id));
 using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, shell.OnSignal);
 using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, shell.OnSignal);
 using var hungUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, shell.OnSignal);

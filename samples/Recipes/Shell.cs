@@ -81,7 +81,7 @@ internal sealed class Shell(CommonOptions common, EventWriter events) : IAsyncDi
         }
         catch (Exception error) when (error is CoordinationException or InvalidOperationException or IOException)
         {
-            Console.Error.WriteLine(error.Message);
+            TryTell(error);
             return Failed;
         }
     }
@@ -114,9 +114,21 @@ internal sealed class Shell(CommonOptions common, EventWriter events) : IAsyncDi
     // The writer holds its lock here, so the callbacks of the token run on another thread.
     private void OnOutputFailed(Exception failure)
     {
-        Console.Error.WriteLine(failure.Message);
         _hasFailed = true;
         _ = _stop.CancelAsync();
+        TryTell(failure);
+    }
+
+    private static void TryTell(Exception failure)
+    {
+        try
+        {
+            Console.Error.WriteLine(failure.Message);
+        }
+        catch (Exception closed) when (closed is IOException or UnauthorizedAccessException)
+        {
+            // Standard error has failed too, as when the terminal was closed. The exit code tells.
+        }
     }
 
     // No release is reported while a command still runs under the lease.

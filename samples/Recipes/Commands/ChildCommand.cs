@@ -11,6 +11,8 @@ namespace Coordination.Samples.Recipes.Commands;
 /// </summary>
 internal static partial class ChildCommand
 {
+    private const int SigHangup = 1;
+    private const int SigInterrupt = 2;
     private const int SigKill = 9;
     private const int SigPipe = 13;
     private const int SigTerm = 15;
@@ -31,42 +33,45 @@ internal static partial class ChildCommand
         var start = new ProcessStartInfo("/bin/sh", ["-c", Launch, .. command]);
         start.Environment[TokenVariable] = held.Lease.FencingToken.ToString(CultureInfo.InvariantCulture);
         StopIgnoringClosedPipes();
+        Descendants.Adopt();
         using Process child = Process.Start(start)!; // Not null: this always starts a new process.
-        var others = new Descendants(child.Id);
-        using CancellationTokenRegistration end = ends.Register(() => Signal(child, others, SigTerm));
+        int id = child.Id;
+        using PosixSignalRegistration? reaping = OperatingSystem.IsLinux()
+            ? PosixSignalRegistration.Create(PosixSignal.SIGCHLD, _ => Descendants.Reap(id)) : null;
+        // Only the command is told, so that it can end its own processes in good order.
+        using CancellationTokenRegistration end = ends.Register(() => _ = SendSignal(id, SigTerm));
         // If this process must end, a command that does not is killed. Otherwise it would go on without its lease.
-        await using var kill = new Timer(
-            _ => Signal(child, others, SigKill), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        await using var kill = new Timer(_ => Kill(child), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         using CancellationTokenRegistration stop =
             shell.Stop.Register(() => kill.Change(EndLimits.Grace, Timeout.InfiniteTimeSpan));
         using CancellationTokenRegistration last = shell.LastMoment.Register(() =>
         {
-            Signal(child, others, SigKill);
+            Kill(child);
             if (!child.WaitForExit(EndLimits.LastWord))
                 Environment.Exit(0); // Without an event: nothing is released while the command runs.
         });
         await child.WaitForExitAsync(CancellationToken.None);
-        if (ends.IsCancellationRequested)
-            await EndAsync(others, held.Lease);
+        if (ends.IsCancellationRequested || IsInterrupted(child.ExitCode))
+            await EndRestAsync(held.Lease);
         return child.ExitCode;
     }
 
-    // The command may end its own processes in good order. So they get only SIGKILL together with it.
-    private static void Signal(Process child, Descendants others, int signal)
+    // Ctrl+C reaches the command too, and may end it before this process notices. The code is 128 and the signal.
+    private static bool IsInterrupted(int exitCode) => exitCode - 128 is SigHangup or SigInterrupt or SigTerm;
+
+    private static void Kill(Process child)
     {
-        int[] running = others.Find();
+        List<int> all = Descendants.Find();
         if (!child.HasExited)
-            _ = SendSignal(child.Id, signal); // Process.Kill throws if it lacks the permission.
-        foreach (int other in signal == SigKill ? running : [])
-            _ = SendSignal(other, SigKill);
+            _ = SendSignal(child.Id, SigKill); // Process.Kill throws if it lacks the permission.
+        all.ForEach(static one => _ = SendSignal(one, SigKill));
     }
 
     /// <summary>Ends what an interrupted command has left running. The lease is kept meanwhile.</summary>
-    private static async Task EndAsync(Descendants others, ILease lease)
+    private static async Task EndRestAsync(ILease lease)
     {
-        foreach (int other in others.Find())
-            _ = SendSignal(other, SigTerm);
-        while (lease.IsHeld && others.Find().Length > 0)
+        Descendants.Find().ForEach(static one => _ = SendSignal(one, SigTerm));
+        while (lease.IsHeld && Descendants.Find().Count > 0)
             await Task.Delay(Look);
     }
 

@@ -1,43 +1,48 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 
 namespace Coordination.Samples.Recipes.Commands;
 
 /// <summary>
-/// The processes that a command has started. A shell script that ends at a signal leaves them running. They are found
-/// in <c>/proc</c>, so other systems than Linux have none. A process group would take the terminal from the command.
+/// The processes that a command has started. A shell script that ends at a signal leaves them running. On Linux this
+/// process adopts them, and finds them in <c>/proc</c>. A process group would take the terminal from the command.
 /// </summary>
-/// <param name="command">The process of the command.</param>
-internal sealed class Descendants(int command)
+internal static partial class Descendants
 {
-    private readonly Lock _sync = new();
-    private readonly HashSet<(int Id, string Start)> _known = []; // A later process can have the same id.
+    private const int SetChildSubreaper = 36; // PR_SET_CHILD_SUBREAPER
+    private const int NoHang = 1;             // WNOHANG
 
-    /// <summary>
-    /// Returns those that still run. Call it once before the command ends: afterwards its children have another parent.
-    /// </summary>
-    public int[] Find()
+    /// <summary>From now on, a descendant whose parent ends becomes a child of this process.</summary>
+    public static void Adopt()
     {
-        Entry[] all = ReadAll();
-        ILookup<int, Entry> children = all.ToLookup(static one => one.Parent);
-        lock (_sync)
-        {
-            var open = new Stack<Entry>(all.Where(one => one.Parent == command || _known.Contains(one.Key)));
-            HashSet<int> running = [];
-            while (open.TryPop(out Entry? found))
-            {
-                _known.Add(found.Key);
-                foreach (Entry child in running.Add(found.Id) ? children[found.Id] : [])
-                    open.Push(child);
-            }
+        if (OperatingSystem.IsLinux())
+            _ = Control(SetChildSubreaper, 1, 0, 0, 0);
+    }
 
-            return [.. running];
+    /// <summary>Returns those that still run, also the command itself.</summary>
+    public static List<int> Find()
+    {
+        ILookup<int, Entry> children = ReadAll().Where(static one => !one.HasEnded).ToLookup(static one => one.Parent);
+        List<int> found = [.. children[Environment.ProcessId].Select(static child => child.Id)];
+        for (int i = 0; i < found.Count; i++)
+            found.AddRange([.. children[found[i]].Select(static child => child.Id).Except(found)]);
+        return found;
+    }
+
+    /// <summary>Lets the system forget the adopted ones that have ended. .NET waits only for the command.</summary>
+    public static void Reap(int command)
+    {
+        foreach (Entry one in ReadAll())
+        {
+            if (one.HasEnded && one.Parent == Environment.ProcessId && one.Id != command)
+                _ = Wait(one.Id, status: 0, NoHang);
         }
     }
 
-    private static Entry[] ReadAll() => OperatingSystem.IsLinux()
-        ? [.. Directory.EnumerateDirectories("/proc").Select(TryRead).OfType<Entry>()] : [];
+    private static IEnumerable<Entry> ReadAll() =>
+        OperatingSystem.IsLinux() ? Directory.EnumerateDirectories("/proc").Select(TryRead).OfType<Entry>() : [];
 
-    // The line is "ID (NAME) STATE PARENT ...", and its 22nd field is the time of the start. See proc_pid_stat(5).
+    // The line begins with "ID (NAME) STATE PARENT". See proc_pid_stat(5).
     private static Entry? TryRead(string folder)
     {
         if (!int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out int id))
@@ -45,9 +50,8 @@ internal sealed class Descendants(int command)
         try
         {
             string line = File.ReadAllText(Path.Combine(folder, "stat"));
-            string[] fields = line[(line.LastIndexOf(')') + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries);
-            return fields is [not ("Z" or "X"), var parent, ..] and { Length: > 19 }
-                ? new Entry(id, int.Parse(parent, CultureInfo.InvariantCulture), fields[19]) : null;
+            return line[(line.LastIndexOf(')') + 1)..].Split(' ') is ["", var state, var parent, ..]
+                ? new Entry(id, int.Parse(parent, CultureInfo.InvariantCulture), HasEnded: state is "Z" or "X") : null;
         }
         catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
         {
@@ -55,8 +59,11 @@ internal sealed class Descendants(int command)
         }
     }
 
-    private sealed record Entry(int Id, int Parent, string Start)
-    {
-        public (int Id, string Start) Key => (Id, Start);
-    }
+    [LibraryImport("libc", EntryPoint = "prctl")]
+    private static partial int Control(int option, nuint second, nuint third, nuint fourth, nuint fifth);
+
+    [LibraryImport("libc", EntryPoint = "waitpid")]
+    private static partial int Wait(int process, nint status, int options);
+
+    private sealed record Entry(int Id, int Parent, bool HasEnded);
 }

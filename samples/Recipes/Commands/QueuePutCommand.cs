@@ -8,6 +8,10 @@ namespace Coordination.Samples.Recipes.Commands;
 /// <summary><c>queue put</c>: puts every line of standard input into the queue, and waits while it is full.</summary>
 internal sealed class QueuePutCommand : RecipeCommand
 {
+    // With a byte order mark of its own, the reader keeps this encoding when it meets that mark.
+    private static readonly UTF8Encoding StrictUtf8 =
+        new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
+
     private readonly ZPath _path;
     private readonly PutOptions _options;
 
@@ -24,8 +28,7 @@ internal sealed class QueuePutCommand : RecipeCommand
     public override async Task<int> RunAsync(Shell shell, ICoordinationClient client)
     {
         DistributedQueue queue = client.Queue(_path, new QueueOptions { Id = shell.Id });
-        using var input = new StreamReader(
-            Console.OpenStandardInput(), new UTF8Encoding(false, throwOnInvalidBytes: true));
+        using var input = new StreamReader(Console.OpenStandardInput(), StrictUtf8);
         while (await ReadAsync(input, shell.Stop) is { } item)
         {
             await queue.PutAsync(Encoding.UTF8.GetBytes(item), _options, shell.StopSoon);

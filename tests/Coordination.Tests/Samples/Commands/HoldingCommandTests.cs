@@ -64,6 +64,7 @@ public sealed class HoldingCommandTests : CommandTests
     [InlineData("trap 'exit 9' TERM; echo up; while :; do sleep 0.01; done", 600_000)]
     [InlineData("trap '' TERM; echo up; while :; do sleep 0.01; done", 16_000)] // It is killed after half of it.
     [InlineData("sh -c 'echo up; exec sleep 600'; echo after", 600_000)] // The script leaves its child behind.
+    [InlineData("(sleep 600 &); echo up; exec sleep 600", 600_000)] // The child has lost its parent before.
     public async Task A_command_ends_with_the_process_that_runs_it(string script, int endMs)
     {
         Process holder = StartLimited(endMs, "lock", "--path", "/held", "--", "sh", "-c", script);
@@ -76,6 +77,26 @@ public sealed class HoldingCommandTests : CommandTests
         Assert.Equal(0, holder.ExitCode);
         // Both write there: it ends when neither is left.
         Assert.Equal("", await PatientlyAsync(holder.StandardError.ReadToEndAsync));
+    }
+
+    [Fact]
+    public async Task A_command_that_gets_the_signal_first_leaves_nothing_running()
+    {
+        // The run ends when nobody has standard error open any more.
+        SampleRun run = await RunAsync("lock", "--path", "/held", "--", "sh", "-c", "sleep 600 & kill -TERM $$");
+
+        Assert.Equal(143, run.ExitCode);
+    }
+
+    [Fact]
+    public async Task A_command_runs_and_gives_its_exit_code_although_nobody_reads_the_events()
+    {
+        Process holder = Start("lock", "--path", "/held", "--", "sh", "-c", "exit 7");
+
+        holder.StandardOutput.Close();
+        await ExitAsync(holder);
+
+        Assert.Equal(7, holder.ExitCode);
     }
 
     [Fact]

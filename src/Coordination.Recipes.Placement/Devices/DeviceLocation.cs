@@ -42,8 +42,35 @@ internal static class DeviceLocation
             return device.DeviceClass is { } deviceClass ? edit.SetDeviceClass(name, deviceClass) : edit;
         });
 
-        // A map that is still too small for all replicas may grow. But one that places a first replica must go on so.
-        return next.Explain(replicas: 1) is [var problem, ..] && map.Explain(replicas: 1) is []
-            ? throw new CrushEditException(problem) : next;
+        return FindMissingType(next, device.Id) is { } type
+            ? throw new CrushEditException(
+                $"It would lie in no bucket of type {next.Crush.TypeNames[type]}, which the rule chooses. Each replica "
+                + "that draws it would be given up.")
+            : next;
+    }
+
+    /// <summary>A type that the rule chooses, and passes by on its way to a device; null if there is none.</summary>
+    private static int? FindMissingType(PlacementMap map, int device)
+    {
+        int taken = 0;
+        foreach (RuleStep step in map.Crush.FindRule(map.Pool.RuleId)!.Steps) // Not null: the map has checked it.
+        {
+            taken = step.Op == RuleOp.Take ? step.Arg1 : taken;
+            if (step.IsChoose && step.Arg2 != 0 && Reaches(map.Crush, taken, device, without: step.Arg2))
+                return step.Arg2;
+        }
+
+        return null;
+    }
+
+    private static bool Reaches(CrushMap crush, int bucket, int device, int without)
+    {
+        foreach (int item in crush.FindBucket(bucket) is { } found ? found.Items : [])
+        {
+            if (item == device || (crush.FindBucket(item)?.Type != without && Reaches(crush, item, device, without)))
+                return true;
+        }
+
+        return false;
     }
 }

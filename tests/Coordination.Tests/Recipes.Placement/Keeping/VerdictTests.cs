@@ -57,6 +57,8 @@ public sealed class VerdictTests
     [Theory]
     [InlineData(4, "root=default host=new", 1.0, false)]
     [InlineData(1, "root=default host=new", 1.0, false)]
+    [InlineData(0, "root=default host=new", 1.0, false)]
+    [InlineData(0, "root=default rack=other host=new", 1.0, true)]
     [InlineData(4, "root=default rack=other host=new", 0.0, true)]
     [InlineData(1, "root=default rack=other host=new", 1.0, true)]
     [InlineData(4, "host=host0", 1.0, true)]

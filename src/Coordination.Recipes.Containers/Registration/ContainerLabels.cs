@@ -27,7 +27,7 @@ internal sealed class ContainerLabels(
     /// <summary>Why a label cannot be used, as a clause; null if all can.</summary>
     public string? Fault =>
         Text("register") is { } said && !bool.TryParse(said, out _) ? $"coord.register is '{said}', not true or false"
-        : Array.Find(PortTexts, static text => ToPort(text) is null) is { } port
+        : (Ports is [] ? Text("port") : Array.Find(PortTexts, static text => ToPort(text) is null)) is { } port
             ? $"'{port}' in coord.port is no port of the container, such as 8080 or 53/udp"
             : null;
 

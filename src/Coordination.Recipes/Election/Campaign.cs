@@ -113,6 +113,7 @@ internal sealed partial class Campaign(LeaderElection election, ElectionOptions 
         }
         catch (Exception failure)
         {
+            Simulator.Current?.OnCaught(failure); // The log line follows the resignation, which may never end.
             return failure;
         }
     }

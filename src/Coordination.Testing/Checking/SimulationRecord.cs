@@ -46,6 +46,8 @@ internal sealed class SimulationRecord(Func<TimeSpan> now, ProcessTable processe
 
     public void AddCaught(string process, Exception error)
     {
+        if (Caught.Any(known => known.Error == error && known.Process == process))
+            return;
         if (Caught.Count == MostCaught)
             Caught.Dequeue();
         Caught.Enqueue(new CaughtException(Now, process, error));

@@ -6,18 +6,21 @@ namespace Coordination.Testing;
 /// <param name="Error">The exception.</param>
 internal sealed record CaughtException(TimeSpan At, string Process, Exception Error)
 {
-    /// <summary>
-    /// The failed assertion in an exception; null if there is none. Test frameworks share no base class, so the names
-    /// decide: those of NUnit, MSTest, TUnit and Shouldly contain "Assert", and xUnit has one base class.
-    /// </summary>
+    // Test frameworks share no base class. These are from xUnit, NUnit, TUnit, MSTest and the usual libraries.
+    private static readonly string[] Assertions =
+    [
+        "XunitException", "AssertionException", "MultipleAssertException", "AssertFailedException",
+        "ShouldAssertException", "AssertionFailedException", nameof(CheckFailedException),
+    ];
+
+    /// <summary>The failed assertion in an exception; null if there is none.</summary>
     public static Exception? FindAssertion(Exception error)
     {
         if (error is AggregateException many)
             return many.InnerExceptions.Select(FindAssertion).FirstOrDefault(static found => found is not null);
         for (Type? type = error.GetType(); type is not null; type = type.BaseType)
         {
-            if (type == typeof(CheckFailedException) || type.Name == "XunitException"
-                || type.Name.Contains("Assert", StringComparison.Ordinal))
+            if (Assertions.Contains(type.Name))
                 return error;
         }
 

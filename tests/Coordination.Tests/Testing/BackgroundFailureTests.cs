@@ -20,6 +20,18 @@ public sealed class BackgroundFailureTests
     }
 
     [Fact]
+    public async Task An_assertion_of_a_leader_that_cannot_resign_fails_the_run()
+    {
+        SimulationFailedException failed = await FailAsync(process => LeadAsync(process, () =>
+        {
+            process.Simulation.Partition(process);
+            Assert.Fail("Wrong.");
+        }, then: process.Crash));
+
+        Assert.Equal("Process 'a' threw FailException: Wrong.", failed.Reason);
+    }
+
+    [Fact]
     public async Task An_assertion_in_a_callback_of_a_lease_fails_the_run()
     {
         SimulationFailedException failed = await FailAsync(async process =>
@@ -38,12 +50,12 @@ public sealed class BackgroundFailureTests
     {
         SimulationFailedException failed = await FailAsync(async process =>
         {
-            await LeadAsync(process, () => throw new FormatException("No number."));
+            await LeadAsync(process, () => throw new ExpiredAssertionException());
             throw new InvalidOperationException("Nothing was done.");
         });
 
         Assert.EndsWith("Nothing was done.", failed.Reason);
-        Assert.Contains("logs FormatException of its background work: No number.", failed.Message);
+        Assert.Contains("logs ExpiredAssertionException of its background work: Too old.", failed.Message);
     }
 
     [Fact]
@@ -98,7 +110,7 @@ public sealed class BackgroundFailureTests
         Assert.Contains("RunUntilQuietAsync", failed.Reason);
     }
 
-    private static async Task LeadAsync(SimulatedProcess process, Action work)
+    private static async Task LeadAsync(SimulatedProcess process, Action work, Action? then = null)
     {
         using var stop = new CancellationTokenSource();
         Task campaign = process.Client.Election("/e").RunAsLeaderAsync(
@@ -109,7 +121,7 @@ public sealed class BackgroundFailureTests
             },
             stop.Token);
         await process.TimeProvider.DelayAsync(5 * Second);
-        stop.Cancel();
+        (then ?? stop.Cancel)();
         await campaign.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
@@ -132,4 +144,7 @@ public sealed class BackgroundFailureTests
                 return simulation.RunUntilQuietAsync();
             },
             Short));
+
+    // An error of the application, though its name is like those of test frameworks.
+    private sealed class ExpiredAssertionException() : Exception("Too old.");
 }

@@ -9,12 +9,10 @@ internal static class CrushTool
 
     public static int Run(ReadOnlySpan<string> words, TextReader input, TextWriter output, TextWriter errors)
     {
-        string command = words.IsEmpty ? "" : words[0];
+        string command = words is [.., "--help"] ? "--help" : words.IsEmpty ? "" : words[0];
         try
         {
-            bool isKnown = words is [.., "--help"]
-                ? TryRun("help", new Arguments([]), input, output, errors)
-                : TryRun(command, new Arguments(words.IsEmpty ? words : words[1..]), input, output, errors);
+            bool isKnown = TryRun(command, new Arguments(words.IsEmpty ? words : words[1..]), input, output, errors);
             output.Flush();
             if (isKnown)
                 return Done;
@@ -86,7 +84,7 @@ internal static class CrushTool
             case "bench":
                 BenchCommand.Run(arguments, output);
                 return true;
-            case "help":
+            case "--help":
                 output.WriteLine(Help.Text);
                 return true;
             default:

@@ -43,14 +43,14 @@ internal sealed class LeaseDeclarations(SemanticModel model)
         return value.Parent switch
         {
             EqualsValueClauseSyntax { Parent.Parent.Parent: LocalDeclarationStatementSyntax local }
-                when StandsInBlock(local) && !IsSetAgain(local) => Insert(local, Keywords),
-            ExpressionStatementSyntax dropped when StandsInBlock(dropped) =>
+                when CanDeclare(local) && !IsSetAgain(local) && !IsObject(local) => Insert(local, Keywords),
+            ExpressionStatementSyntax dropped when CanDeclare(dropped) =>
                 Insert(dropped, $"{Keywords}var {NewName(dropped)} = "),
             AssignmentExpressionSyntax
             {
                 Left: IdentifierNameSyntax { Identifier.ValueText: "_" } discard,
                 Parent: ExpressionStatementSyntax statement
-            } when StandsInBlock(statement) => new TextChange(discard.Span, $"{Keywords}var {NewName(statement)}"),
+            } when CanDeclare(statement) => new TextChange(discard.Span, $"{Keywords}var {NewName(statement)}"),
             _ => null,
         };
     }
@@ -76,16 +76,18 @@ internal sealed class LeaseDeclarations(SemanticModel model)
     private static TextChange Insert(StatementSyntax statement, string text) =>
         new(new TextSpan(statement.SpanStart, 0), text);
 
-    // A branch without braces and a case of a switch cannot hold such a declaration.
-    private static bool StandsInBlock(StatementSyntax statement) =>
-        statement.Parent is BlockSyntax or GlobalStatementSyntax;
+    // A branch without braces and a case of a switch cannot hold such a declaration, and no goto may pass it.
+    private static bool CanDeclare(StatementSyntax statement) =>
+        statement.Parent is BlockSyntax or GlobalStatementSyntax
+        && !LeaseReach.ScopeOf(statement).OfType<LabeledStatementSyntax>().Any()
+        && !LeaseReach.MayOutlastBlock(statement);
+
+    private bool IsObject(LocalDeclarationStatementSyntax local) =>
+        model.GetTypeInfo(local.Declaration.Type).Type is { SpecialType: SpecialType.System_Object };
 
     // A local that is declared so keeps its first value.
-    private static bool IsSetAgain(LocalDeclarationStatementSyntax local)
-    {
-        SyntaxNode? scope = local.Parent is GlobalStatementSyntax top ? top.Parent : local.Parent;
-        return scope is not null && scope.DescendantNodes().OfType<AssignmentExpressionSyntax>().Any(assignment =>
+    private static bool IsSetAgain(LocalDeclarationStatementSyntax local) =>
+        LeaseReach.ScopeOf(local).OfType<AssignmentExpressionSyntax>().Any(assignment =>
             assignment.Left is IdentifierNameSyntax name
             && local.Declaration.Variables.Any(one => one.Identifier.ValueText == name.Identifier.ValueText));
-    }
 }

@@ -66,7 +66,17 @@ public sealed class UndisposedLeaseFixTests : IDisposable
     [InlineData("ILease? mine = await mutex.TryAcquireAsync(); if (mine is null) mine = await mutex.AcquireAsync();")]
     [InlineData("locks.AcquireLock(\"a\");")]
     [InlineData("Task task = mutex.AcquireAsync(stop).AsTask(); await task;")]
+    [InlineData("object mine = await mutex.AcquireAsync();")]
+    [InlineData("again: await WorkAsync(stop); var mine = await mutex.AcquireAsync(); goto again;")]
     public async Task A_lease_that_such_a_declaration_cannot_hold_gets_no_offer(string body) =>
+        Assert.Empty(await OffersAsync(DocumentOf(body)));
+
+    [Theory]
+    [InlineData("try { await mutex.AcquireAsync(); } catch (TimeoutException) { return; } await WorkAsync(stop);")]
+    [InlineData("if (stop.CanBeCanceled) { await mutex.AcquireAsync(); } await WorkAsync(stop);")]
+    [InlineData("var mine = await mutex.AcquireAsync(); _ = Task.Run(() => WorkAsync(mine.Lost));")]
+    [InlineData("async Task<CancellationToken> Lead() { var mine = await mutex.AcquireAsync(); return mine.Lost; }")]
+    public async Task A_lease_for_work_after_its_block_gets_no_offer(string body) =>
         Assert.Empty(await OffersAsync(DocumentOf(body)));
 
     private Document DocumentOf(string body) => _workspace.AddProject("Application", LanguageNames.CSharp)

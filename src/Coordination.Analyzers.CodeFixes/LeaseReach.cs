@@ -1,0 +1,40 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace Coordination.Analyzers.CodeFixes;
+
+/// <summary>
+/// Tells whether a lease seems to be meant for work after its block. A disposal at the end of the block would let that
+/// work run without the lease, which is worse than the leak.
+/// </summary>
+internal static class LeaseReach
+{
+    /// <param name="taking">The statement that takes the lease.</param>
+    public static bool MayOutlastBlock(StatementSyntax taking) =>
+        IsLastBeforeOtherWork(taking) || (taking is LocalDeclarationStatementSyntax local && Leaves(local));
+
+    /// <summary>The code in which the locals of a statement can be used.</summary>
+    public static IEnumerable<SyntaxNode> ScopeOf(StatementSyntax statement) =>
+        (statement.Parent is GlobalStatementSyntax top ? top.Parent : statement.Parent)?.DescendantNodes() ?? [];
+
+    // As in "try { take } catch { return; } work".
+    private static bool IsLastBeforeOtherWork(StatementSyntax taking) =>
+        !IsFollowed(taking) && taking.Ancestors()
+            .TakeWhile(static outer => outer is not (AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax))
+            .OfType<StatementSyntax>().Any(IsFollowed);
+
+    private static bool IsFollowed(StatementSyntax statement) => statement.Parent switch
+    {
+        BlockSyntax block => block.Statements.Last() != statement,
+        GlobalStatementSyntax top => top.Parent?.ChildNodes().OfType<GlobalStatementSyntax>().Last() != top,
+        _ => false,
+    };
+
+    // A lambda may run later, and so may what is returned, unless it is awaited first.
+    private static bool Leaves(LocalDeclarationStatementSyntax local) =>
+        ScopeOf(local).OfType<IdentifierNameSyntax>().Any(name =>
+            local.Declaration.Variables.Any(one => one.Identifier.ValueText == name.Identifier.ValueText)
+            && name.Ancestors().TakeWhile(outer => !outer.Contains(local)).Any(static outer =>
+                outer is AnonymousFunctionExpressionSyntax
+                    or ReturnStatementSyntax { Expression: not AwaitExpressionSyntax }));
+}

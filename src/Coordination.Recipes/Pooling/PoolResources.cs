@@ -38,6 +38,16 @@ public sealed record PoolResources
     /// <summary>Further resources by their names, such as <c>gpu</c>, in units of your own. Default: none.</summary>
     public IReadOnlyDictionary<string, long> Extras { get; init; } = ImmutableDictionary<string, long>.Empty;
 
+    /// <summary>
+    /// Whether a quota has no limit for the further resources that <see cref="Extras"/> does not name, as with
+    /// <see cref="Unlimited"/>. Default: false, which allows none of them.
+    /// </summary>
+    public bool AllowsOtherExtras
+    {
+        get => Unnamed != 0;
+        init => Unnamed = value ? long.MaxValue : 0;
+    }
+
     // The amount of each further resource that is not named.
     private long Unnamed { get; init; }
 
@@ -91,9 +101,6 @@ public sealed record PoolResources
                 ?? (IReadOnlyDictionary<string, long>)ImmutableDictionary<string, long>.Empty,
             Unnamed = missing,
         };
-
-    /// <summary>Whether there is nothing of the further resources that are not named.</summary>
-    internal bool LimitsOthers => Unnamed == 0;
 
     /// <summary>The same amounts, and nothing of the further resources that are not named.</summary>
     internal PoolResources WithoutOthers() => this with { Unnamed = 0 };

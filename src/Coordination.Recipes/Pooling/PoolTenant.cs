@@ -24,7 +24,7 @@ public sealed class PoolTenant
         var record = new TenantRecord
         {
             Weight = Weight == 1 ? null : Weight,
-            NoOthers = Quota.LimitsOthers ? true : null,
+            NoOthers = Quota.AllowsOtherExtras ? null : true,
         };
         record.Take(Quota, long.MaxValue);
         return PoolCodec.Write(record);

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Coordination.Recipes.Pooling;
 
 namespace Coordination.Tests.Recipes.Pooling;
@@ -11,6 +12,11 @@ public sealed class PoolResourcesTests
         DiskMiB = 100,
         Extras = new Dictionary<string, long> { ["gpu"] = 2 },
     };
+
+    [Fact]
+    public void A_quota_keeps_its_meaning_in_JSON() => Assert.All(
+        [Large, PoolResources.Unlimited with { CpuMillis = 8_000 }],
+        quota => Assert.Equal(quota, JsonSerializer.Deserialize<PoolResources>(JsonSerializer.Serialize(quota))));
 
     [Fact]
     public void What_is_added_can_be_taken_away()

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Coordination.Internal;
 using Coordination.Requests;
 
@@ -14,6 +15,13 @@ public readonly struct ZNode
         ArgumentNullException.ThrowIfNull(answer);
         Path = path;
         _answer = answer;
+    }
+
+    /// <summary>Creates a znode from its parts, as a test or a serializer does. The data is not copied.</summary>
+    [JsonConstructor]
+    public ZNode(ZPath path, ReadOnlyMemory<byte> data, Stat stat)
+        : this(path, new GetDataResponse(data, stat))
+    {
     }
 
     /// <summary>The path of the znode, relative to the client's chroot.</summary>

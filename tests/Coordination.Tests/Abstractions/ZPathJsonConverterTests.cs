@@ -20,6 +20,16 @@ public sealed class ZPathJsonConverterTests
     public void What_is_no_path_is_an_error_of_the_JSON(string value) =>
         Assert.Throws<JsonException>(() => JsonSerializer.Deserialize<Settings>($$"""{"Lock":{{value}}}"""));
 
+    [Fact]
+    public void A_znode_comes_back_whole()
+    {
+        var znode = new ZNode("/a", "text"u8.ToArray(), default(Stat) with { Version = 3 });
+
+        ZNode back = JsonSerializer.Deserialize<ZNode>(JsonSerializer.Serialize(znode));
+
+        Assert.Equal((znode.Path, "text", znode.Stat), (back.Path, back.GetText(), back.Stat));
+    }
+
     private sealed class Settings
     {
         public ZPath Lock { get; set; }

@@ -80,16 +80,25 @@ public sealed class BackgroundFailureTests
     [Fact]
     public async Task A_blocked_thread_is_told_with_its_process_and_the_last_events()
     {
+        TestScale.SkipIfQuick();
         var never = new TaskCompletionSource();
         var options = new SimulationOptions { RealTimeLimit = 2 * Second };
+        bool isBlocking = false;
+        SimulationFailedException failed;
 
-        var failed = await Assert.ThrowsAsync<SimulationFailedException>(() => Simulation.RunAsync(1, simulation =>
-            simulation.Spawn("a", process =>
-            {
-                process.Log("begins its loop");
-                never.Task.Wait();
-                return Task.CompletedTask;
-            }).Ended, options));
+        // On a busy machine the time can pass in an earlier item.
+        do
+        {
+            failed = await Assert.ThrowsAsync<SimulationFailedException>(() => Simulation.RunAsync(1, simulation =>
+                simulation.Spawn("a", process =>
+                {
+                    process.Log("begins its loop");
+                    Volatile.Write(ref isBlocking, true);
+                    never.Task.Wait();
+                    return Task.CompletedTask;
+                }).Ended, options));
+        }
+        while (!Volatile.Read(ref isBlocking));
         never.SetResult();
 
         Assert.Contains("It belongs to 'a'", failed.Reason);

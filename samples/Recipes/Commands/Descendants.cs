@@ -12,7 +12,7 @@ internal static partial class Descendants
     private const int SetChildSubreaper = 36; // PR_SET_CHILD_SUBREAPER
     private const int NoHang = 1;             // WNOHANG
 
-    /// <summary>From now on, a descendant whose parent ends becomes a child of this process.</summary>
+    /// <summary>Makes this process the parent of all later orphans among its descendants.</summary>
     public static void Adopt()
     {
         if (OperatingSystem.IsLinux())

@@ -115,6 +115,16 @@ public sealed class JuteWriter : IDisposable
         BinaryPrimitives.WriteInt32BigEndian(_buffer.AsSpan(start), bytes);
     }
 
+    /// <summary>
+    /// Makes room for further bytes in one step. Growing by steps leaves a buffer of each size in the pool, and each
+    /// thread keeps its own.
+    /// </summary>
+    internal void MakeRoom(int count)
+    {
+        if (count > _buffer.Length - _length)
+            Grow(count);
+    }
+
     private Span<byte> Take(int count)
     {
         int start = _length;

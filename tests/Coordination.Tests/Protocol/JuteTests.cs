@@ -6,6 +6,20 @@ namespace Coordination.Tests.Protocol;
 public sealed class JuteTests
 {
     [Fact]
+    public void A_writer_with_room_keeps_its_buffer()
+    {
+        using var writer = new JuteWriter();
+        writer.WriteInt32(7);
+        writer.MakeRoom(1_000_000);
+        ReadOnlySpan<byte> before = writer.WrittenSpan;
+
+        writer.WriteBuffer(new byte[999_996]);
+
+        Assert.True(before.Overlaps(writer.WrittenSpan));
+        Assert.Equal(7, new JuteReader(writer.WrittenSpan).ReadInt32());
+    }
+
+    [Fact]
     public void The_first_fault_sticks_and_nothing_is_read_after_it()
     {
         var reader = new JuteReader([0, 0, 0, 9, 1, 2, 3]);

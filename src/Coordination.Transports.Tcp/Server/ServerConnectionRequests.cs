@@ -167,8 +167,9 @@ internal sealed partial class ServerConnectionRequests(SendBuffer sends, Coordin
     /// <exception cref="InvalidOperationException">Nothing is unanswered: a bug of the ensemble.</exception>
     public int Write(ReadOnlySpan<OutboundItem> items)
     {
-        if (items[0].Bytes is > BufferBudget.FreeBytes and var length)
-            sends.Writer.MakeRoom((int)Math.Min(length, Limits.MaxAnswerBytes)); // The budget counts no other buffers.
+        // The budget does not count the buffers that growing by steps leaves behind.
+        if (items[0].Bytes > BufferBudget.FreeBytes)
+            sends.Writer.MakeRoom((int)Math.Min(AnswerLength.AtLeast(items[0].Answer.Body), Limits.MaxAnswerBytes));
         TimeProvider time = server.Options.TimeProvider;
         var together = default(WrittenAnswers); // The answers to requests that were received together.
         long receivedAt = 0;

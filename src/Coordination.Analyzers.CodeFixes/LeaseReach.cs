@@ -11,15 +11,15 @@ internal static class LeaseReach
 {
     /// <param name="taking">The statement that takes the lease.</param>
     public static bool MayOutlastBlock(StatementSyntax taking) =>
-        IsLastBeforeOtherWork(taking) || (taking is LocalDeclarationStatementSyntax local && Leaves(local));
+        HasWorkAfterBlock(taking) || (taking is LocalDeclarationStatementSyntax local && Leaves(local));
 
     /// <summary>The code in which the locals of a statement can be used.</summary>
     public static IEnumerable<SyntaxNode> ScopeOf(StatementSyntax statement) =>
         (statement.Parent is GlobalStatementSyntax top ? top.Parent : statement.Parent)?.DescendantNodes() ?? [];
 
     // As in "try { take } catch { return; } work".
-    private static bool IsLastBeforeOtherWork(StatementSyntax taking) =>
-        !IsFollowed(taking) && taking.Ancestors()
+    private static bool HasWorkAfterBlock(StatementSyntax taking) =>
+        taking.Ancestors()
             .TakeWhile(static outer => outer is not (AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax))
             .OfType<StatementSyntax>().Any(IsFollowed);
 
@@ -30,11 +30,12 @@ internal static class LeaseReach
         _ => false,
     };
 
-    // A lambda may run later, and so may what is returned, unless it is awaited first.
+    // A function may run later. So may what is returned or assigned, unless it is awaited first.
     private static bool Leaves(LocalDeclarationStatementSyntax local) =>
         ScopeOf(local).OfType<IdentifierNameSyntax>().Any(name =>
             local.Declaration.Variables.Any(one => one.Identifier.ValueText == name.Identifier.ValueText)
             && name.Ancestors().TakeWhile(outer => !outer.Contains(local)).Any(static outer =>
-                outer is AnonymousFunctionExpressionSyntax
-                    or ReturnStatementSyntax { Expression: not AwaitExpressionSyntax }));
+                outer is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax
+                    or ReturnStatementSyntax { Expression: not AwaitExpressionSyntax }
+                    or AssignmentExpressionSyntax { Right: not AwaitExpressionSyntax }));
 }

@@ -76,6 +76,9 @@ public sealed class UndisposedLeaseFixTests : IDisposable
     [InlineData("if (stop.CanBeCanceled) { await mutex.AcquireAsync(); } await WorkAsync(stop);")]
     [InlineData("var mine = await mutex.AcquireAsync(); _ = Task.Run(() => WorkAsync(mine.Lost));")]
     [InlineData("async Task<CancellationToken> Lead() { var mine = await mutex.AcquireAsync(); return mine.Lost; }")]
+    [InlineData("try { await mutex.AcquireAsync(); Console.WriteLine(); } catch { return; } await WorkAsync(stop);")]
+    [InlineData("var mine = await mutex.AcquireAsync(); _ = WorkAsync(mine.Lost);")]
+    [InlineData("var mine = await mutex.AcquireAsync(); _ = Task.Run(Work); Task Work() => WorkAsync(mine.Lost);")]
     public async Task A_lease_for_work_after_its_block_gets_no_offer(string body) =>
         Assert.Empty(await OffersAsync(DocumentOf(body)));
 

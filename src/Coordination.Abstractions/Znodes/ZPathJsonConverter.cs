@@ -25,10 +25,11 @@ public sealed class ZPathJsonConverter : JsonConverter<ZPath>
     }
 
     /// <inheritdoc />
+    /// <exception cref="JsonException">The value is <see cref="ZPath.IsPrefixOnly"/>: it could not be read.</exception>
     public override void Write(Utf8JsonWriter writer, ZPath value, JsonSerializerOptions options)
     {
         ArgumentNullException.ThrowIfNull(writer);
-        writer.WriteStringValue(value.Value);
+        writer.WriteStringValue(TextOf(value));
     }
 
     /// <inheritdoc />
@@ -40,6 +41,10 @@ public sealed class ZPathJsonConverter : JsonConverter<ZPath>
     public override void WriteAsPropertyName(Utf8JsonWriter writer, ZPath value, JsonSerializerOptions options)
     {
         ArgumentNullException.ThrowIfNull(writer);
-        writer.WritePropertyName(value.Value);
+        writer.WritePropertyName(TextOf(value));
     }
+
+    private static string TextOf(ZPath path) => path.IsPrefixOnly
+        ? throw new JsonException($"'{path}' is only a prefix for sequential znodes. Store it as a string.")
+        : path.Value;
 }

@@ -21,6 +21,10 @@ public sealed class ZPathJsonConverterTests
         Assert.Throws<JsonException>(() => JsonSerializer.Deserialize<Settings>($$"""{"Lock":{{value}}}"""));
 
     [Fact]
+    public void A_prefix_that_could_not_be_read_is_not_written() =>
+        Assert.Throws<JsonException>(() => JsonSerializer.Serialize(ZPath.SequentialPrefix("/locks/")));
+
+    [Fact]
     public void A_znode_comes_back_whole()
     {
         var znode = new ZNode("/a", "text"u8.ToArray(), default(Stat) with { Version = 3 });

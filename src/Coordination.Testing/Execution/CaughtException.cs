@@ -6,11 +6,11 @@ namespace Coordination.Testing;
 /// <param name="Error">The exception.</param>
 internal sealed record CaughtException(TimeSpan At, string Process, Exception Error)
 {
-    // Test frameworks share no base class. These are from xUnit, NUnit, TUnit, MSTest and the usual libraries.
+    // Test frameworks share no base class. These are from xUnit, NUnit, TUnit, MSTest, VSTest and the usual libraries.
     private static readonly string[] Assertions =
     [
         "XunitException", "AssertionException", "MultipleAssertException", "AssertFailedException",
-        "ShouldAssertException", "AssertionFailedException", nameof(CheckFailedException),
+        "ShouldAssertException", "AssertionFailedException", "DebugAssertException", nameof(CheckFailedException),
     ];
 
     /// <summary>The failed assertion in an exception; null if there is none.</summary>

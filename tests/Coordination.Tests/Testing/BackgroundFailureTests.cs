@@ -83,8 +83,8 @@ public sealed class BackgroundFailureTests
         TestScale.SkipIfQuick();
         var never = new TaskCompletionSource();
         var options = new SimulationOptions { RealTimeLimit = 2 * Second };
-        bool isBlocking = false;
         SimulationFailedException failed;
+        int tries = 0;
 
         // On a busy machine the time can pass in an earlier item.
         do
@@ -93,12 +93,11 @@ public sealed class BackgroundFailureTests
                 simulation.Spawn("a", process =>
                 {
                     process.Log("begins its loop");
-                    Volatile.Write(ref isBlocking, true);
                     never.Task.Wait();
                     return Task.CompletedTask;
                 }).Ended, options));
         }
-        while (!Volatile.Read(ref isBlocking));
+        while (!failed.Message.Contains("begins its loop", StringComparison.Ordinal) && ++tries < 10);
         never.SetResult();
 
         Assert.Contains("It belongs to 'a'", failed.Reason);

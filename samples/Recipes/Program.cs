@@ -31,9 +31,8 @@ catch (UsageException error)
     return WrongArgument;
 }
 
-// A command under a lock does its work also if nobody reads the events.
-Stream output = args.Contains("--") ? Console.OpenStandardOutput() : new StandardOutput();
-await using var shell = new Shell(common, new EventWriter(output, common.Id));
+var events = new EventWriter(new StandardOutput(), common.Id) { NeedsReader = command.NeedsReader };
+await using var shell = new Shell(common, events);
 using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, shell.OnSignal);
 using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, shell.OnSignal);
 using var hungUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, shell.OnSignal);

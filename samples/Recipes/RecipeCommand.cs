@@ -30,6 +30,9 @@ internal abstract class RecipeCommand
     /// <summary>Whether the id of the process becomes the name of a znode.</summary>
     public virtual bool NamesZnodeById => false;
 
+    /// <summary>Whether an output that fails ends the process. A command under a lock goes on without it.</summary>
+    public virtual bool NeedsReader => true;
+
     /// <summary>Reads the arguments of the sub-command of this name.</summary>
     public static RecipeCommand Take(string name, Arguments arguments) =>
         All.TryGetValue(name, out Func<Arguments, RecipeCommand>? take)

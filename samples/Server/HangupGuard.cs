@@ -9,7 +9,7 @@ namespace Coordination.Samples.Server;
 /// start, or to a server without <c>--backup</c>. This also lets the signal through if the process has inherited it as
 /// ignored.
 /// </summary>
-internal sealed partial class HangupGuard : IDisposable
+internal sealed class HangupGuard : IDisposable
 {
     private const int Hangup = 1; // SIGHUP
 
@@ -23,7 +23,7 @@ internal sealed partial class HangupGuard : IDisposable
         if (!args.Contains("--data", StringComparer.Ordinal))
             return;
         _hasBackup = args.Contains("--backup", StringComparer.Ordinal);
-        StopIgnoring();
+        IgnoredSignals.StopIgnoring(Hangup); // As it is under nohup.
         _registration = PosixSignalRegistration.Create(PosixSignal.SIGHUP, OnSignal);
     }
 
@@ -34,18 +34,6 @@ internal sealed partial class HangupGuard : IDisposable
     public void NoteReady() => _isReady = true;
 
     public void Dispose() => _registration?.Dispose();
-
-    // .NET installs no handler for a signal that is ignored, as SIGHUP is under nohup. With the default action, a
-    // terminal that closes before the registration would end the process. So the signal gets a handler without effect:
-    // getpid(2), which is safe to call there.
-    private static void StopIgnoring()
-    {
-        if (!OperatingSystem.IsWindows())
-            _ = SetHandler(Hangup, NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "getpid"));
-    }
-
-    [LibraryImport("libc", EntryPoint = "signal")]
-    private static partial nint SetHandler(int signal, nint handler);
 
     private void OnSignal(PosixSignalContext signal)
     {

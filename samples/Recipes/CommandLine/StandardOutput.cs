@@ -29,7 +29,8 @@ internal sealed partial class StandardOutput : Stream
     public override void Write(byte[] buffer, int offset, int count)
     {
         var output = new Polled { Descriptor = 1 };
-        if (OperatingSystem.IsLinux() && Poll(ref output, 1, timeoutMs: 0) > 0 && (output.Found & ErrorOrHangup) != 0)
+        bool hasNews = !OperatingSystem.IsWindows() && Poll(ref output, 1, timeoutMs: 0) > 0;
+        if (hasNews && (output.Found & ErrorOrHangup) != 0)
             throw new IOException("Nobody reads the output any more.");
         _console.Write(buffer, offset, count);
     }

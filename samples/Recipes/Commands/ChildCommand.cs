@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Coordination.Samples.Recipes.Events;
+using Coordination.Samples.Server;
 
 namespace Coordination.Samples.Recipes.Commands;
 
@@ -32,8 +33,8 @@ internal static partial class ChildCommand
     {
         var start = new ProcessStartInfo("/bin/sh", ["-c", Launch, .. command]);
         start.Environment[TokenVariable] = held.Lease.FencingToken.ToString(CultureInfo.InvariantCulture);
-        StopIgnoringClosedPipes();
-        Descendants.Adopt();
+        IgnoredSignals.StopIgnoring(SigPipe); // .NET ignores it. Then a loop before "| head" would never end.
+        var descendants = Descendants.Adopt();
         using Process child = Process.Start(start)!; // Not null: this always starts a new process.
         int id = child.Id;
         using PosixSignalRegistration? reaping = OperatingSystem.IsLinux()
@@ -41,47 +42,42 @@ internal static partial class ChildCommand
         // Only the command is told, so that it can end its own processes in good order.
         using CancellationTokenRegistration end = ends.Register(() => _ = SendSignal(id, SigTerm));
         // If this process must end, a command that does not is killed. Otherwise it would go on without its lease.
-        await using var kill = new Timer(_ => Kill(child), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        await using var kill =
+            new Timer(_ => Kill(child, descendants), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         using CancellationTokenRegistration stop =
             shell.Stop.Register(() => kill.Change(EndLimits.Grace, Timeout.InfiniteTimeSpan));
         using CancellationTokenRegistration last = shell.LastMoment.Register(() =>
         {
-            Kill(child);
+            Kill(child, descendants);
             if (!child.WaitForExit(EndLimits.LastWord))
                 Environment.Exit(0); // Without an event: nothing is released while the command runs.
         });
         await child.WaitForExitAsync(CancellationToken.None);
         if (ends.IsCancellationRequested || IsInterrupted(child.ExitCode))
-            await EndRestAsync(held.Lease);
+            await EndRestAsync(child, descendants);
         return child.ExitCode;
     }
 
     // Ctrl+C reaches the command too, and may end it before this process notices. The code is 128 and the signal.
     private static bool IsInterrupted(int exitCode) => exitCode - 128 is SigHangup or SigInterrupt or SigTerm;
 
-    private static void Kill(Process child)
+    private static void Kill(Process child, Descendants descendants)
     {
-        List<int> all = Descendants.Find();
+        List<int> all = descendants.Find();
         if (!child.HasExited)
             _ = SendSignal(child.Id, SigKill); // Process.Kill throws if it lacks the permission.
         all.ForEach(static one => _ = SendSignal(one, SigKill));
     }
 
     /// <summary>Ends what an interrupted command has left running. The lease is kept meanwhile.</summary>
-    private static async Task EndRestAsync(ILease lease)
+    private static async Task EndRestAsync(Process child, Descendants descendants)
     {
-        Descendants.Find().ForEach(static one => _ = SendSignal(one, SigTerm));
-        while (lease.IsHeld && Descendants.Find().Count > 0)
+        long since = Stopwatch.GetTimestamp();
+        descendants.Find().ForEach(static one => _ = SendSignal(one, SigTerm));
+        while (Stopwatch.GetElapsedTime(since) < EndLimits.Grace && descendants.Find().Count > 0)
             await Task.Delay(Look);
+        Kill(child, descendants);
     }
-
-    // .NET ignores SIGPIPE, and a command would inherit that: a loop before "| head" would never end. A handler is not
-    // inherited. This one has no effect: getpid(2), which is safe to call there.
-    private static void StopIgnoringClosedPipes() =>
-        _ = SetHandler(SigPipe, NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "getpid"));
-
-    [LibraryImport("libc", EntryPoint = "signal")]
-    private static partial nint SetHandler(int signal, nint handler);
 
     [LibraryImport("libc", EntryPoint = "kill")]
     private static partial int SendSignal(int process, int signal);

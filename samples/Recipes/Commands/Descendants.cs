@@ -7,25 +7,32 @@ namespace Coordination.Samples.Recipes.Commands;
 /// The processes that a command has started. A shell script that ends at a signal leaves them running. On Linux this
 /// process adopts them, and finds them in <c>/proc</c>. A process group would take the terminal from the command.
 /// </summary>
-internal static partial class Descendants
+internal sealed partial class Descendants
 {
     private const int SetChildSubreaper = 36; // PR_SET_CHILD_SUBREAPER
     private const int NoHang = 1;             // WNOHANG
 
-    /// <summary>Makes this process the parent of all later orphans among its descendants.</summary>
-    public static void Adopt()
+    // Children that this process had before the command: from "helper & exec …", or the reader in "> >(tee log)".
+    private readonly HashSet<int> _others;
+
+    private Descendants(HashSet<int> others) => _others = others;
+
+    /// <summary>Makes this process the parent of all later orphans. Call it before the command starts.</summary>
+    public static Descendants Adopt()
     {
         if (OperatingSystem.IsLinux())
             _ = Control(SetChildSubreaper, 1, 0, 0, 0);
+        return new Descendants([.. new Descendants([]).Find()]);
     }
 
     /// <summary>Returns those that still run, also the command itself.</summary>
-    public static List<int> Find()
+    public List<int> Find()
     {
-        ILookup<int, Entry> children = ReadAll().Where(static one => !one.HasEnded).ToLookup(static one => one.Parent);
-        List<int> found = [.. children[Environment.ProcessId].Select(static child => child.Id)];
+        ILookup<int, int> children = ReadAll().Where(one => !one.HasEnded && !_others.Contains(one.Id))
+            .ToLookup(static one => one.Parent, static one => one.Id);
+        List<int> found = [.. children[Environment.ProcessId]];
         for (int i = 0; i < found.Count; i++)
-            found.AddRange([.. children[found[i]].Select(static child => child.Id).Except(found)]);
+            found.AddRange([.. children[found[i]].Except(found)]);
         return found;
     }
 

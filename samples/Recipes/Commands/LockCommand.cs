@@ -18,6 +18,8 @@ internal sealed class LockCommand : RecipeCommand
         _options = HoldOptions.Take(arguments);
     }
 
+    public override bool NeedsReader => _options.Command.Length == 0;
+
     public override Task<int> RunAsync(Shell shell, ICoordinationClient client)
     {
         // With this layout, Curator's and kazoo's mutexes contend for the same lock.

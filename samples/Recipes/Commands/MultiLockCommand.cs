@@ -20,6 +20,8 @@ internal sealed class MultiLockCommand : RecipeCommand
         _options = HoldOptions.Take(arguments);
     }
 
+    public override bool NeedsReader => _options.Command.Length == 0;
+
     public override Task<int> RunAsync(Shell shell, ICoordinationClient client)
     {
         MultiLock locks = client.MultiLock(_paths, new LockOptions { Id = shell.Id });

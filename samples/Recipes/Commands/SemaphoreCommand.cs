@@ -20,6 +20,8 @@ internal sealed class SemaphoreCommand : RecipeCommand
         _options = HoldOptions.Take(arguments);
     }
 
+    public override bool NeedsReader => _options.Command.Length == 0;
+
     public override Task<int> RunAsync(Shell shell, ICoordinationClient client)
     {
         LeaseSemaphore semaphore = client.Semaphore(_path, _permits, new LockOptions { Id = shell.Id });

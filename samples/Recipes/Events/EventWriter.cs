@@ -17,6 +17,9 @@ internal sealed class EventWriter(Stream output, string id)
     /// <summary>Raised once if a line cannot be written, as to a closed pipe. No line follows.</summary>
     public event Action<Exception>? Failed;
 
+    /// <summary>If false, a line that cannot be written is dropped, and nothing fails.</summary>
+    public bool NeedsReader { get; init; } = true;
+
     /// <summary>The time of CLOCK_MONOTONIC, in seconds.</summary>
     public static double Now => Stopwatch.GetTimestamp() / (double)Stopwatch.Frequency;
 
@@ -180,6 +183,8 @@ internal sealed class EventWriter(Stream output, string id)
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
+            if (!NeedsReader)
+                return;
             _isFinished = true;
             Failed?.Invoke(failure);
         }

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Coordination.Samples.Crush;
 using Coordination.Tests.Crush.Goldens;
 
@@ -56,6 +57,23 @@ public sealed class CrushToolTests : IDisposable
         int code = CrushTool.Run(["tree", Write(Map)], TextReader.Null, output, errors);
 
         Assert.Equal((CrushTool.Failed, "crush: No space."), (code, errors.ToString().TrimEnd()));
+    }
+
+    [Fact]
+    public async Task A_long_test_ends_when_nobody_reads_it_any_more()
+    {
+        if (OperatingSystem.IsWindows())
+            throw TestPlatform.Needs("Linux or macOS");
+        const string Rule = "rule any { id 0 type replicated step take all step choose firstn 0 type osd step emit }";
+        string map = Write(Map + Rule);
+        using Process tool = SampleRun.Start(
+            "Crush", "test", "--map", map, "--rule", "0", "--num-rep", "1", "--min-x", "0", "--max-x", "10000000");
+        Assert.NotNull(await tool.StandardOutput.ReadLineAsync());
+
+        tool.StandardOutput.Close();
+        await tool.WaitForExitAsync();
+
+        Assert.Equal(CrushTool.Failed, tool.ExitCode);
     }
 
     private string Write(string text)

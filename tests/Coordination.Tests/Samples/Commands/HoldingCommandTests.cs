@@ -89,6 +89,41 @@ public sealed class HoldingCommandTests : CommandTests
     }
 
     [Fact]
+    public async Task What_an_interrupted_command_leaves_is_killed_if_it_ignores_the_signal()
+    {
+        const string Script = "trap '' TERM; sleep 600 & exit 143";
+        Process holder = StartLimited(endMs: 200, "lock", "--path", "/held", "--", "sh", "-c", Script);
+
+        Assert.Equal("", await PatientlyAsync(holder.StandardError.ReadToEndAsync));
+        Assert.Equal("released", Name((await RestAsync(holder))[^1]));
+    }
+
+    [Fact]
+    public async Task A_child_that_was_there_before_the_command_goes_on()
+    {
+        // The child reads the events, and passes them on.
+        Process holder = Own(SampleRun.StartBy(
+            "bash", ["-c", "exec \"$@\" > >(cat)", "-"], "Recipes",
+            "lock", "--connect", Server.ConnectString, "--path", "/held", "--", "sh", "-c", "exit 130"));
+
+        Assert.Equal("released", Name((await RestAsync(holder))[^1]));
+    }
+
+    [Fact]
+    public async Task A_command_runs_although_the_disk_for_the_events_is_full()
+    {
+        if (!OperatingSystem.IsLinux())
+            throw TestPlatform.Needs("Linux");
+        Process holder = Own(SampleRun.StartBy(
+            "sh", ["-c", "exec \"$@\" > /dev/full", "-"], "Recipes",
+            "lock", "--connect", Server.ConnectString, "--path", "/held", "--", "sh", "-c", "exit 7"));
+
+        await ExitAsync(holder);
+
+        Assert.Equal(7, holder.ExitCode);
+    }
+
+    [Fact]
     public async Task A_command_runs_and_gives_its_exit_code_although_nobody_reads_the_events()
     {
         Process holder = Start("lock", "--path", "/held", "--", "sh", "-c", "exit 7");

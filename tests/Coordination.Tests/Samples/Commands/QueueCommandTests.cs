@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text;
 using System.Text.Json;
 using Coordination.Recipes.Queues;
 using static Coordination.Tests.Samples.Commands.RecipeEvents;
@@ -36,6 +37,18 @@ public sealed class QueueCommandTests : CommandTests
 
         Assert.Equal(1, taker.ExitCode);
         Assert.Equal(["a", "a"], Events(next).Skip(1).Select(Item));
+    }
+
+    [Fact]
+    public async Task A_line_that_is_not_UTF8_is_refused()
+    {
+        Process putter = Start("queue", "put", "--path", "/queue");
+
+        await putter.StandardInput.BaseStream.WriteAsync(Encoding.Latin1.GetBytes("café\n"));
+        putter.StandardInput.Close();
+
+        Assert.DoesNotContain("put", (await RestAsync(putter)).Select(Name));
+        Assert.StartsWith("The input is not UTF-8.", await PatientlyAsync(putter.StandardError.ReadToEndAsync));
     }
 
     [Fact]

@@ -1,0 +1,22 @@
+using System.Runtime.InteropServices;
+
+namespace Coordination.Samples.Server;
+
+/// <summary>
+/// Signals that the process ignores. .NET installs no handler for them, and a child process inherits them as ignored.
+/// </summary>
+internal static partial class IgnoredSignals
+{
+    /// <summary>
+    /// Gives a signal a handler without effect, as the default action may end the process. That handler is getpid(2),
+    /// which is safe to call there. A child process does not inherit it.
+    /// </summary>
+    public static void StopIgnoring(int signal)
+    {
+        if (!OperatingSystem.IsWindows())
+            _ = SetHandler(signal, NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "getpid"));
+    }
+
+    [LibraryImport("libc", EntryPoint = "signal")]
+    private static partial nint SetHandler(int signal, nint handler);
+}

@@ -21,13 +21,13 @@ internal sealed class ContainerLabels(
     public string[] Tags => Split(Text("tags") ?? Setting("SERVICE_TAGS"));
 
     /// <summary>The ports to which the registration is restricted; null for all ports.</summary>
-    public (int Port, string? Protocol)[]? Ports => Text("port") is null
+    public (int Port, string? Protocol)[]? Ports => PortLabel is null
         ? null : [.. PortTexts.Select(ToPort).OfType<(int, string?)>()];
 
     /// <summary>Why a label cannot be used, as a clause; null if all can.</summary>
     public string? Fault =>
         Text("register") is { } said && !bool.TryParse(said, out _) ? $"coord.register is '{said}', not true or false"
-        : (Ports is [] ? Text("port") : Array.Find(PortTexts, static text => ToPort(text) is null)) is { } port
+        : (Ports is [] ? PortLabel : Array.Find(PortTexts, static text => ToPort(text) is null)) is { } port
             ? $"'{port}' in coord.port is no port of the container, such as 8080 or 53/udp"
             : null;
 
@@ -58,7 +58,10 @@ internal sealed class ContainerLabels(
     /// <summary>Whether Registrator would leave a port out.</summary>
     public bool IsIgnored(int port) => IsSet(Numbered("SERVICE_", port, "_IGNORE"));
 
-    private string[] PortTexts => (Text("port") ?? "").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries);
+    // Unlike other labels, an empty one counts: a variable that is not set must not register all ports.
+    private string? PortLabel => labels.GetValueOrDefault(Prefix + "port")?.Trim();
+
+    private string[] PortTexts => (PortLabel ?? "").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries);
 
     private static (int Port, string? Protocol)? ToPort(string text)
     {

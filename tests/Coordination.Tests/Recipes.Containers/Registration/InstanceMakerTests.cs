@@ -157,6 +157,7 @@ public sealed class InstanceMakerTests
     [InlineData("coord.port", "8080:80", false)]
     [InlineData("coord.port", "80/http", false)]
     [InlineData("coord.port", ",", false)]
+    [InlineData("coord.port", "", false)]
     [InlineData("coord.register", "no", true)]
     [InlineData("coord.network", "other", true)]
     public void A_label_that_cannot_be_used_is_named(string label, string value, bool isRegistered)

@@ -1,6 +1,7 @@
 using Coordination.Samples.Recipes;
 using Coordination.Samples.Recipes.CommandLine;
 using Coordination.Transports.Tcp.Client;
+using Microsoft.Extensions.Options;
 
 namespace Coordination.Samples.ContainerAgent;
 
@@ -55,7 +56,7 @@ internal abstract class ClientCommand : SubCommand
         {
             return 0;
         }
-        catch (ArgumentException wrong)
+        catch (Exception wrong) when (wrong is ArgumentException or OptionsValidationException)
         {
             Console.Error.WriteLine(wrong.Message);
             return WrongArgument;

@@ -44,4 +44,24 @@ public sealed class AgentArgumentTests
         Assert.Equal((2, ""), (run.ExitCode, run.Output));
         Assert.Contains(named, Assert.Single(run.Errors.TrimEnd().Split('\n')), StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData(Agent)]
+    [InlineData(Host + " --net 1")]
+    public async Task An_empty_name_of_the_state_file_is_refused(string arguments)
+    {
+        // The last argument is wrong too, so that the command never connects.
+        SampleRun run = await AgentProcess.RunAsync([.. arguments.Split(' '), "--state", "", "--unknown"]);
+
+        Assert.Equal((2, "--state is empty"), (run.ExitCode, run.Errors.TrimEnd()));
+    }
+
+    [Fact]
+    public async Task The_help_needs_no_other_argument()
+    {
+        SampleRun run = await AgentProcess.RunAsync("agent", "--help");
+
+        Assert.Equal((0, ""), (run.ExitCode, run.Errors));
+        Assert.Contains("--engine unix://SOCKET", run.Output, StringComparison.Ordinal);
+    }
 }

@@ -78,6 +78,53 @@ public sealed class AgentCommandTests(SampleTree tree) : IClassFixture<SampleTre
         Assert.Contains(OneContainerEngine.Id, listed.Output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task An_agent_removes_its_containers_when_its_terminal_hangs_up()
+    {
+        string[] place = tree.NextPlace();
+        await using var engine = new OneContainerEngine();
+        await using AgentProcess agent = await StartAgentAsync(engine, place);
+
+        int exitCode = await agent.EndAsync("HUP");
+        SampleRun left = await AgentProcess.RunAsync(["instances", .. place]);
+
+        Assert.Equal((0, ""), (exitCode, left.Output));
+    }
+
+    [Fact]
+    public async Task An_address_of_the_host_with_a_port_is_refused()
+    {
+        await using var engine = new OneContainerEngine();
+        await using AgentProcess agent = AgentProcess.Start(
+            ["agent", .. tree.NextPlace(), "--engine", engine.Address, "--host", "h1", "--host-ip", "10.0.0.7:80"]);
+
+        await agent.ReadErrorAsync("HostAddress is '10.0.0.7:80'");
+
+        Assert.Equal(2, await agent.WaitForExitAsync());
+    }
+
+    [Fact]
+    public async Task An_agent_and_a_view_end_when_nobody_reads_their_output()
+    {
+        string[] place = tree.NextPlace();
+        string socket = Path.Combine(_folder.FullName, "socket");
+        await using var engine = new OneContainerEngine();
+        await using AgentProcess view = AgentProcess.Start(["instances", .. place, "--follow"]);
+        await using AgentProcess agent =
+            AgentProcess.Start(["agent", .. place, "--engine", $"unix://{socket}", "--host", "h1"]);
+        Assert.Equal("synced", Op(await view.ReadAsync()));
+        await agent.ReadErrorAsync($"{socket}: There is no such socket");
+
+        // Neither has anything to write until the engine is there.
+        view.CloseOutput();
+        agent.CloseOutput();
+        File.CreateSymbolicLink(socket, new Uri(engine.Address).LocalPath);
+
+        Assert.Equal((1, 1), (await agent.WaitForExitAsync(), await view.WaitForExitAsync()));
+        await agent.ReadErrorAsync("Nobody reads the output any more.");
+        await view.ReadErrorAsync("Nobody reads the output any more.");
+    }
+
     private static string? Op(JsonElement line) => line.GetProperty("op").GetString();
 
     private static long Zxid(JsonElement line) => line.GetProperty("zxid").GetInt64();

@@ -21,7 +21,7 @@ internal sealed class AgentProcess : IAsyncDisposable
     public static async Task<AgentProcess> StartReadyAsync(params string[] arguments)
     {
         AgentProcess process = Start(arguments);
-        Assert.Equal("ready", await process.ReadLineAsync());
+        await process.WaitUntilReadyAsync();
         return process;
     }
 
@@ -29,12 +29,30 @@ internal sealed class AgentProcess : IAsyncDisposable
     public static Task<SampleRun> RunAsync(params string[] arguments) =>
         SampleRun.OfAsync("ContainerAgent", TestContext.Current.CancellationToken, arguments);
 
+    /// <summary>Reads the line which says that the command has begun.</summary>
+    public async Task WaitUntilReadyAsync() => Assert.Equal("ready", await ReadLineAsync());
+
     /// <summary>Reads the next line, which is a JSON object.</summary>
     public async Task<JsonElement> ReadAsync()
     {
         using JsonDocument document = JsonDocument.Parse(await ReadLineAsync());
         return document.RootElement.Clone();
     }
+
+    /// <summary>Reads standard error up to the next line that contains a text, and returns that line.</summary>
+    public Task<string> ReadErrorAsync(string part) => RecipeEvents.PatientlyAsync(async late =>
+    {
+        while (await _process.StandardError.ReadLineAsync(late) is { } line)
+        {
+            if (line.Contains(part, StringComparison.Ordinal))
+                return line.Trim();
+        }
+
+        throw new EndOfStreamException($"The process has ended without the words '{part}'.");
+    });
+
+    /// <summary>Stops reading its output, as <c>head</c> does.</summary>
+    public void CloseOutput() => _process.StandardOutput.Close();
 
     /// <summary>Types a line in, and reads the answer.</summary>
     public async Task<JsonElement> AskAsync(string line)
@@ -55,9 +73,16 @@ internal sealed class AgentProcess : IAsyncDisposable
     }
 
     /// <summary>Asks it to end, and returns its exit code.</summary>
-    public async Task<int> EndAsync()
+    public async Task<int> EndAsync(string signal = "TERM")
     {
-        await RecipeEvents.TerminateAsync(_process);
+        await RecipeEvents.SignalAsync(_process, signal);
+        return await WaitForExitAsync();
+    }
+
+    /// <summary>Waits until it has ended, and returns its exit code.</summary>
+    public async Task<int> WaitForExitAsync()
+    {
+        await RecipeEvents.ExitAsync(_process);
         return _process.ExitCode;
     }
 

@@ -32,6 +32,7 @@ public sealed class PoolCommandTests(SampleTree tree) : IClassFixture<SampleTree
             await work.AskAsync("""{"op":"claim","tenant":"shop","cpu":400}"""),
             await work.AskAsync("""{"op":"claim","tenant":"nobody","cpu":1}"""),
             await work.AskAsync($$"""{"op":"resize","slice":"{{slice}}","cpu":900}"""),
+            await work.AskAsync("""{"op":"claim","tenant":"shop"}"""),
         ];
         JsonElement resized = await work.AskAsync($$"""{"op":"resize","slice":"{{slice}}","cpu":700}""");
         JsonElement updated = await audit.ReadAsync();
@@ -39,7 +40,7 @@ public sealed class PoolCommandTests(SampleTree tree) : IClassFixture<SampleTree
         JsonElement[] changes = [added, updated, await audit.ReadAsync()];
         SampleRun report = await AgentProcess.RunAsync(["pool", "report", .. place]);
 
-        Assert.Equal(["quota", "tenant", "quota"], refused.Select(answer => Text(answer, "error")));
+        Assert.Equal(["quota", "tenant", "quota", "request"], refused.Select(answer => Text(answer, "error")));
         Assert.Equal((slice, slice), (Text(resized, "slice"), Text(released, "slice")));
         Assert.Equal(["add", "update", "remove"], changes.Select(change => Text(change, "op")));
         Assert.Equal([500, 700, 700], changes.Select(change => Slice(change).GetProperty("cpu").GetInt64()));

@@ -29,6 +29,9 @@ internal sealed class AgentLab : IAsyncDisposable
 
     public EngineProcess Engine { get; }
 
+    /// <summary>The agent of the host.</summary>
+    public AgentProcess Agent => _agent ?? throw new InvalidOperationException("The agent was not started.");
+
     /// <summary>The arguments that lead to the tree.</summary>
     public string[] Place => ["--connect", _server.ConnectString, "--root", "/lab"];
 

@@ -85,6 +85,9 @@ public sealed class ZnodeTree
     /// <inheritdoc cref="Znodes.LookAhead" />
     internal LookAhead LookAhead => _state.Store.LookAhead;
 
+    /// <inheritdoc cref="Znodes.CachedLookAhead" />
+    internal CachedLookAhead CachedLookAhead => _state.Store.CachedLookAhead;
+
     /// <summary>Sets <see cref="RecordSegments.Announce"/>.</summary>
     internal void AnnounceMemoryTo(Action<Span<byte>> announce) => _state.Store.Segments.Announce = announce;
 

@@ -20,17 +20,22 @@ internal static class ComingRequests
     /// <summary>Tells the paths of commands. For the tree of an ensemble, call it inside the gate.</summary>
     public static void Tell(ZnodeTree tree, ReadOnlySpan<LoggedCommand> commands)
     {
-        LookAhead ahead = tree.LookAhead;
-        if (commands.Length < Fewest || !ahead.IsWorthwhile)
+        if (commands.Length < Fewest)
             return;
 
+        bool isCached = !tree.LookAhead.IsWorthwhile;
         foreach (ref readonly LoggedCommand logged in commands)
         {
-            if (logged.Command.Body is SetDataRequest set)
-                ahead.Add(set.Path.Value);
+            if (logged.Command.Body is not SetDataRequest set)
+                continue;
+            if (isCached)
+                tree.CachedLookAhead.Add(set.Path);
+            else
+                tree.LookAhead.Add(set.Path.Value);
         }
 
-        ahead.Fetch();
+        tree.CachedLookAhead.Fetch();
+        tree.LookAhead.Fetch();
     }
 
     /// <summary>Tells paths that stand in received bytes, and may be invalid. Called outside of the gate.</summary>

@@ -31,6 +31,7 @@ internal sealed class ZnodeStore
         _digests = new DigestSum(_slots, acls);
         Segments = new RecordSegments(_slots, _found);
         LookAhead = new LookAhead(_slots, _found);
+        CachedLookAhead = new CachedLookAhead(_slots, _found);
         Names = new ListedNames(_slots);
     }
 
@@ -38,6 +39,8 @@ internal sealed class ZnodeStore
     public RecordSegments Segments { get; }
 
     public LookAhead LookAhead { get; }
+
+    public CachedLookAhead CachedLookAhead { get; }
 
     public ListedNames Names { get; }
 

@@ -88,6 +88,10 @@ public sealed class ZnodeTree
     /// <inheritdoc cref="Znodes.CachedLookAhead" />
     internal CachedLookAhead CachedLookAhead => _state.Store.CachedLookAhead;
 
+    /// <summary>Returns the way to look ahead that pays now; null if none does. Any thread may ask.</summary>
+    internal ILookAhead? ChooseLookAhead() =>
+        LookAhead.IsWorthwhile ? LookAhead : CachedLookAhead.IsWorthwhile ? CachedLookAhead : null;
+
     /// <summary>Sets <see cref="RecordSegments.Announce"/>.</summary>
     internal void AnnounceMemoryTo(Action<Span<byte>> announce) => _state.Store.Segments.Announce = announce;
 

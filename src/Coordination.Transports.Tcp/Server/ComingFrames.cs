@@ -22,7 +22,10 @@ internal static class ComingFrames
         return frames;
     }
 
-    /// <summary>Looks at as many complete frames as there is room for paths. Returns the number of paths.</summary>
+    /// <summary>
+    /// Looks at as many complete frames as there is room for paths, and returns the number of paths. If the first frame
+    /// has none, it looks no further: many more of its kind may follow.
+    /// </summary>
     public static int FindPaths(
         ReadOnlySpan<byte> received, WireDialect dialect, bool withSets, Span<Range> paths, out int frames)
     {
@@ -30,7 +33,7 @@ internal static class ComingFrames
         int pathAt = (dialect == WireDialect.Coordination ? 4 : 3) * sizeof(int);
         int count = 0;
         frames = 0;
-        for (int at = 0; frames < paths.Length
+        for (int at = 0; frames < paths.Length && (count > 0 || frames == 0)
             && FrameScanner.Scan(received[at..], int.MaxValue, out int length) == FrameStatus.Complete; frames++)
         {
             at += FrameScanner.PrefixBytes;

@@ -3,9 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace Coordination.Tree.Znodes;
 
-/// <summary>
-/// Brings the znodes of coming requests into the processor's caches. It changes nothing, and no result depends on it.
-/// </summary>
+/// <summary>Looks ahead from the root, for znodes that the <see cref="PathCache"/> lacks.</summary>
 /// <remarks>
 /// In a large tree a search waits for memory several times, and each read needs the one before. This class takes one
 /// step for several paths before it takes the next step. These reads are independent, so the processor waits for them
@@ -13,7 +11,7 @@ namespace Coordination.Tree.Znodes;
 /// </remarks>
 /// <param name="slots">The znodes.</param>
 /// <param name="found">The cache in which each search looks first.</param>
-internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
+internal sealed class LookAhead(ZnodeSlots slots, PathCache found) : ILookAhead
 {
     /// <summary>A smaller tree stays in the processor's caches.</summary>
     public const int FewestSlots = 1 << 15;
@@ -55,13 +53,16 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
     /// <summary>The number of paths so far that have led to a znode, as far as their names were followed.</summary>
     public long Arrivals { get; private set; }
 
+    /// <summary>The number of searches so far. It wraps around.</summary>
+    public uint Searches { get; private set; }
+
     /// <summary>Counts a search of the tree.</summary>
-    public void CountSearch(bool isCached) => _misses = (_misses << 1) | (isCached ? 0u : 1u);
+    public void CountSearch(bool isCached) =>
+        (_misses, Searches) = ((_misses << 1) | (isCached ? 0u : 1u), unchecked(Searches + 1));
 
     /// <summary>Decides whether the next search uses a cold cache. The others leave it alone.</summary>
     public bool TakeSample() => (_sinceSample = (_sinceSample + 1) % SearchesPerSample) == 0;
 
-    /// <summary>Adds any text as a path. Call <see cref="Fetch"/> after the last one.</summary>
     public void Add(ReadOnlySpan<char> path)
     {
         if (path is not ['/', _, ..])
@@ -82,7 +83,6 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found)
             Fetch();
     }
 
-    /// <summary>Reads what the searches for the added paths will read.</summary>
     public void Fetch()
     {
         Span<Search> going = _searches.AsSpan(0, _count);

@@ -31,7 +31,7 @@ internal sealed class ZnodeStore
         _digests = new DigestSum(_slots, acls);
         Segments = new RecordSegments(_slots, _found);
         LookAhead = new LookAhead(_slots, _found);
-        CachedLookAhead = new CachedLookAhead(_slots, _found);
+        CachedLookAhead = new CachedLookAhead(_slots, _found, LookAhead);
         Names = new ListedNames(_slots);
     }
 

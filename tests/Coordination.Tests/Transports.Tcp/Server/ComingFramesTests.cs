@@ -39,6 +39,19 @@ public sealed class ComingFramesTests
     }
 
     [Fact]
+    public void After_a_first_frame_without_a_path_no_others_are_looked_at()
+    {
+        using var writer = new JuteWriter();
+        RequestEncoder.Write(writer, WireDialect.Apache, new RequestHeader(1, 0), Orderer.NewCreate("/create"));
+        writer.WriteRaw(Frames(WireDialect.Apache));
+
+        int count = ComingFrames.FindPaths(
+            writer.WrittenSpan, WireDialect.Apache, withSets: true, new Range[3], out int frames);
+
+        Assert.Equal((0, 1), (count, frames));
+    }
+
+    [Fact]
     public void Damaged_frames_yield_only_paths_within_the_received_bytes() =>
         Cases.ForAll(2_000, (int seed, bool isApache) =>
         {

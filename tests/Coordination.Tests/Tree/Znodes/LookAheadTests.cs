@@ -155,28 +155,6 @@ public sealed class LookAheadTests
             new(ServingState.CommandOf(request) with { Zxid = new Zxid(last + 1 + i), TimeMs = tree.NowMs }, null);
     }
 
-    [Fact]
-    public async Task In_a_small_tree_it_looks_ahead_for_the_sets_of_cached_znodes()
-    {
-        var tree = new Orderer { NowMs = 0 };
-        string[] paths = ["/hot", "/hot/none", "/hot"];
-        tree.Create("/hot");
-        tree.Stat("/hot");
-        long last = tree.Tree.LastZxid.Value;
-        await using (var ensemble = new CoordinationEnsemble(tree.Tree, new HeldLog()))
-        {
-            ensemble.Apply([.. Enumerable.Range(0, (3 * LookAhead.MostPaths) + 1).Select(Committed)]);
-            Assert.Null(ensemble.Failure);
-        }
-
-        Assert.Equal((2 * LookAhead.MostPaths) + 1, tree.Tree.CachedLookAhead.Arrivals);
-        Assert.Equal((2 * LookAhead.MostPaths) + 1, tree.Stat("/hot").Version);
-
-        LoggedCommand Committed(int i) => new(
-            ServingState.CommandOf(new SetDataRequest(paths[i % 3], default, -1)) with { Zxid = new(last + 1 + i) },
-            null);
-    }
-
     /// <summary>Returns a tree that wants to look ahead.</summary>
     internal static Orderer Large(out string[] paths)
     {
@@ -197,7 +175,7 @@ public sealed class LookAheadTests
         return (int)(ahead.Arrivals - before);
     }
 
-    private static string[] Fill(Orderer tree, int znodes)
+    internal static string[] Fill(Orderer tree, int znodes)
     {
         string[] paths =
             [.. Enumerable.Range(0, znodes).Select(i => string.Create(CultureInfo.InvariantCulture, $"/z{i}"))];

@@ -17,6 +17,7 @@ internal sealed class ServerFlags
 {
     private const string DataFlag = "--data";
     private const int MostId = 7;
+    private const int ShortestSessionMs = 50;
     private const int LeastMinSessionMs = 1_000;
     private const int MostMaxSessionMs = 40_000;
     private const int UsualTickMs = 1_000;
@@ -301,7 +302,7 @@ internal sealed class ServerFlags
         // Longer requests are of use only if a znode may be as long.
         if (Server.MaxFrameBytes > EnsembleLimits.DefaultBytes)
             Ensemble.Limits.DataBytes = Math.Min(Server.MaxFrameBytes, MostHeldBytes);
-        long minMs = _minSessionMs ?? Math.Min(LeastMinSessionMs, 2L * tickMs);
+        long minMs = _minSessionMs ?? Math.Clamp(2L * tickMs, ShortestSessionMs, LeastMinSessionMs);
         long maxMs = _maxSessionMs ?? Math.Max(MostMaxSessionMs, 20L * tickMs);
         Ensemble.MinSessionTimeout = TimeSpan.FromMilliseconds(minMs);
         Ensemble.MaxSessionTimeout = TimeSpan.FromMilliseconds(maxMs);

@@ -33,7 +33,6 @@ public sealed class FlagFaultTests
     }
 
     [Theory]
-    [InlineData("--tick-ms 10", "--tick-ms is 10, so the default of --min-session-ms is 20 ms; it must be from 50 ")]
     [InlineData("--tick-ms 2000000000", "--tick-ms is 2000000000, so the default of --max-session-ms is 40000000000 ")]
     [InlineData("--min-session-ms 50000", "--min-session-ms is 50000, but the default of --max-session-ms is 40000 ")]
     [InlineData("--min-session-ms 49", "--min-session-ms is 49 ms; it must be from 50 ")]

@@ -39,6 +39,7 @@ public sealed class ServerFlagsTests
 
     // ZooKeeper's bounds are 2 and 20 ticks; ours are at least as wide as 1 s and 40 s.
     [Theory]
+    [InlineData("--tick-ms 10", 50, 40_000)]
     [InlineData("--tick-ms 100", 200, 40_000)]
     [InlineData("--tick-ms 3000", 1_000, 60_000)]
     [InlineData("--tick-ms 100 --min-session-ms 500 --max-session-ms 900", 500, 900)]

@@ -4,6 +4,7 @@ using System.Runtime.InteropServices;
 using Coordination.Samples.Recipes;
 using Coordination.Samples.Recipes.CommandLine;
 using Coordination.Samples.Recipes.Events;
+using Coordination.Samples.Server;
 
 const int WrongArgument = 2;
 
@@ -31,6 +32,7 @@ catch (UsageException error)
     return WrongArgument;
 }
 
+IgnoredSignals.StopIgnoring(IgnoredSignals.Interrupt);
 var events = new EventWriter(new StandardOutput(), common.Id) { NeedsReader = command.NeedsReader };
 await using var shell = new Shell(common, events);
 using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, shell.OnSignal);

@@ -7,6 +7,9 @@ namespace Coordination.Samples.Server;
 /// </summary>
 internal static partial class IgnoredSignals
 {
+    /// <summary>SIGINT. A script starts its background jobs with it ignored.</summary>
+    public const int Interrupt = 2;
+
     /// <summary>
     /// Gives a signal a handler without effect, as the default action may end the process. That handler is getpid(2),
     /// which is safe to call there. A child process does not inherit it.

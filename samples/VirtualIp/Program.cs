@@ -54,6 +54,7 @@ static async Task KeepAsync(AddressPlan plan)
         stop.TrySetResult();
     }
 
+    IgnoredSignals.StopIgnoring(IgnoredSignals.Interrupt);
     using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
     using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
     using var hungUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop); // It would leave the address behind.

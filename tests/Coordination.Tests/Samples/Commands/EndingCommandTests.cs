@@ -68,6 +68,16 @@ public sealed class EndingCommandTests : CommandTests
         Assert.Equal(0, await EndAsync(unheard, "TERM"));
     }
 
+    [Fact]
+    public async Task SIGINT_ends_it_also_in_the_background_of_a_script()
+    {
+        Process holder = Own(SampleRun.StartBy(
+            "env", ["--ignore-signal=INT"], "Recipes", "lock", "--connect", Server.ConnectString, "--path", "/held"));
+        await EventAsync(holder, "acquired");
+
+        Assert.Equal(0, await EndAsync(holder, "INT"));
+    }
+
     // Somebody reads all that it tells: else it might wait for that.
     private static async Task<int> EndAsync(Process process, string signal)
     {

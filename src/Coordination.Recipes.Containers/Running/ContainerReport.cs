@@ -33,7 +33,10 @@ public sealed record ContainerReport
     /// </summary>
     public int FailureCount { get; init; }
 
-    /// <summary>The reason of the last failure or of a refusal; an empty string if there is none.</summary>
+    /// <summary>
+    /// The reason of the last failure or of a refusal, or the container of its group that it waits for. An empty string
+    /// if there is none.
+    /// </summary>
     public string Problem { get; init; } = "";
 
     /// <summary>The last lines that the container wrote before its last failure.</summary>

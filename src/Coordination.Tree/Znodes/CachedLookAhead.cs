@@ -17,8 +17,10 @@ internal sealed class CachedLookAhead(ZnodeSlots slots, PathCache found, LookAhe
     /// <summary>The number of searches after which it looks again whether the paths still repeat.</summary>
     public const uint SearchesPerLook = 4_096;
 
-    /// <summary>With about twice as many hot znodes, half of the paths are not among those that it remembers.</summary>
     private const int RememberedPaths = 256;
+
+    /// <summary>The most new paths among the last 32 that count as repetition. 1,000 hot znodes give 24.</summary>
+    private const int MostNews = 12;
 
     private readonly ulong[] _hashes = new ulong[LookAhead.MostPaths];
     private readonly ushort[] _remembered = new ushort[RememberedPaths]; // The upper bits of their hashes.
@@ -33,7 +35,7 @@ internal sealed class CachedLookAhead(ZnodeSlots slots, PathCache found, LookAhe
 
     /// <inheritdoc cref="LookAhead.IsWorthwhile" />
     public bool IsWorthwhile =>
-        BitOperations.PopCount(_news) > 16 || unchecked(fromRoot.Searches - _lookedAt) >= SearchesPerLook;
+        BitOperations.PopCount(_news) > MostNews || unchecked(fromRoot.Searches - _lookedAt) >= SearchesPerLook;
 
     /// <summary>The number of paths so far for which the cache had a znode.</summary>
     public long Arrivals { get; private set; }

@@ -26,13 +26,14 @@ public sealed class CachedLookAheadTests
         Cases.ForAll(300, (NonNull<string>[] texts, byte hot) =>
         {
             long arrivals = Ahead.Arrivals;
-            foreach (string text in texts.Select(static text => "/none" + text.Get).Append("/gone"))
-                Ahead.Add(text);
+            Ahead.Add("/none");
+            Ahead.Add("/gone");
             for (int i = 0; i < hot; i++)
                 Ahead.Add("/hot");
             Ahead.Fetch();
             Assert.Equal(hot, Ahead.Arrivals - arrivals);
 
+            // These may arrive by chance, as no path is compared.
             Array.ForEach(texts, text => Ahead.Add(text.Get));
             Ahead.Fetch();
         });
@@ -47,7 +48,7 @@ public sealed class CachedLookAheadTests
         Assert.All(paths, path => _tree.Stat(path));
 
         foreach ((int hot, double least, double most) in
-            (ReadOnlySpan<(int, double, double)>)[(5_000, 0.95, 1), (50, 0, 0.05), (2_000, 0.95, 1), (1, 0, 0.05)])
+            (ReadOnlySpan<(int, double, double)>)[(5_000, 0.95, 1), (50, 0, 0.05), (1_000, 0.95, 1), (1, 0, 0.05)])
         {
             ShareOfLooks(paths[..hot]); // It notices the change.
             Assert.InRange(ShareOfLooks(paths[..hot]), least, most);

@@ -12,7 +12,8 @@ internal static partial class IgnoredSignals
 
     /// <summary>
     /// Gives a signal a handler without effect, as the default action may end the process. That handler is getpid(2),
-    /// which is safe to call there. A child process does not inherit it.
+    /// which is safe to call there. A child process does not inherit it. Call this before .NET handles the
+    /// signal. For SIGINT, that begins with the first use of the console.
     /// </summary>
     public static void StopIgnoring(int signal)
     {

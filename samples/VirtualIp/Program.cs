@@ -21,6 +21,7 @@ if (args is ["--help"])
     return 0;
 }
 
+IgnoredSignals.StopIgnoring(IgnoredSignals.Interrupt);
 try
 {
     await (args switch
@@ -54,7 +55,6 @@ static async Task KeepAsync(AddressPlan plan)
         stop.TrySetResult();
     }
 
-    IgnoredSignals.StopIgnoring(IgnoredSignals.Interrupt);
     using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
     using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
     using var hungUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop); // It would leave the address behind.

@@ -8,6 +8,7 @@ namespace Coordination.Samples.Recipes.CommandLine;
 /// </summary>
 internal sealed partial class StandardOutput : Stream
 {
+    private const short Writable = 0x4; // POLLOUT. Without an event to look for, macOS reports none.
     private const short ErrorOrHangup = 0x8 | 0x10; // POLLERR and POLLHUP
 
     private readonly Stream _console = Console.OpenStandardOutput();
@@ -28,7 +29,7 @@ internal sealed partial class StandardOutput : Stream
 
     public override void Write(byte[] buffer, int offset, int count)
     {
-        var output = new Polled { Descriptor = 1 };
+        var output = new Polled { Descriptor = 1, Wanted = Writable };
         bool hasNews = !OperatingSystem.IsWindows() && Poll(ref output, 1, timeoutMs: 0) > 0;
         if (hasNews && (output.Found & ErrorOrHangup) != 0)
             throw new IOException("Nobody reads the output any more.");

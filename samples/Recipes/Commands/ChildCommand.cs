@@ -74,9 +74,17 @@ internal static partial class ChildCommand
     {
         long since = Stopwatch.GetTimestamp();
         descendants.Find().ForEach(static one => _ = SendSignal(one, SigTerm));
-        while (Stopwatch.GetElapsedTime(since) < EndLimits.Grace && descendants.Find().Count > 0)
+
+        // One may start another just before it is killed. One of another user cannot be killed at all.
+        while (descendants.Find().Count > 0)
+        {
+            TimeSpan passed = Stopwatch.GetElapsedTime(since);
+            if (passed >= EndLimits.Grace)
+                Kill(child, descendants);
+            if (passed >= EndLimits.Grace + EndLimits.LastWord)
+                return;
             await Task.Delay(Look);
-        Kill(child, descendants);
+        }
     }
 
     [LibraryImport("libc", EntryPoint = "kill")]

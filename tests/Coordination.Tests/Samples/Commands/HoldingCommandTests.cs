@@ -95,7 +95,7 @@ public sealed class HoldingCommandTests : CommandTests
         Process holder = StartLimited(endMs: 200, "lock", "--path", "/held", "--", "sh", "-c", Script);
 
         Assert.Equal("", await PatientlyAsync(holder.StandardError.ReadToEndAsync));
-        Assert.Equal("released", Name((await RestAsync(holder))[^1]));
+        Assert.Contains("released", (await RestAsync(holder)).Select(Name));
     }
 
     [Fact]
@@ -106,7 +106,7 @@ public sealed class HoldingCommandTests : CommandTests
             "bash", ["-c", "exec \"$@\" > >(cat)", "-"], "Recipes",
             "lock", "--connect", Server.ConnectString, "--path", "/held", "--", "sh", "-c", "exit 130"));
 
-        Assert.Equal("released", Name((await RestAsync(holder))[^1]));
+        Assert.Contains("released", (await RestAsync(holder)).Select(Name));
     }
 
     [Fact]

@@ -4,7 +4,7 @@ using Coordination.Recipes.Containers.Engines;
 namespace Coordination.Interop.Tests.Containers;
 
 /// <summary>Passes all calls on to an engine, and shows the last ping.</summary>
-internal class PingTap : DispatchProxy // Not sealed: the proxy derives from it.
+public class PingTap : DispatchProxy // Not sealed: the proxy derives from it.
 {
     private IContainerEngine? _inner;
 

@@ -3,7 +3,7 @@ using Coordination.Tests.Samples.ContainerAgent;
 
 namespace Coordination.Interop.Tests.Containers;
 
-/// <summary>A second agent starts for a host whose agent still runs.</summary>
+/// <summary>A host gets a second agent while the first still runs.</summary>
 public sealed class ReplacedAgentTests
 {
     [Fact]

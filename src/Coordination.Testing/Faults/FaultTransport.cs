@@ -14,6 +14,9 @@ namespace Coordination.Testing;
 /// </remarks>
 public sealed class FaultTransport : ITransport
 {
+    // A client may take its session back before it is closed. It seldom wins that race twice.
+    private const int MostEndingAttempts = 20;
+
     private readonly Lock _lock = new();
     private readonly SimulatedProcess? _process;
     private readonly IReadOnlyList<Func<ServerEnd>> _servers;
@@ -126,8 +129,9 @@ public sealed class FaultTransport : ITransport
 
     /// <summary>
     /// Ends the client's session at the ensemble: a second connection takes the session over by its ticket and closes
-    /// it. This works with every transport. The client learns of it when it is disconnected. If the client has no
-    /// connection, its last session ends. Before the first session the call does nothing.
+    /// it. If the client takes its session back first, this is repeated. It works with every transport. The client
+    /// learns of it when it is disconnected. If the client has no connection, its last session ends. Before the first
+    /// session the call does nothing.
     /// </summary>
     /// <remarks>
     /// The session ends before the client's <see cref="ICoordinationSession.ValidUntil"/>, unlike one that expires
@@ -145,7 +149,7 @@ public sealed class FaultTransport : ITransport
             _process?.Simulation.Journal.Add(_process, FaultKind.EndSession);
             ServerEnd server = _servers.Select(static find => find()).Prepend(connection.Server)
                 .FirstOrDefault(static one => !one.IsGone, connection.Server);
-            WorkScheduler.For(server.TimeProvider).Post(() => new SessionEnder(server.Transport, ticket).Start());
+            EndSession(server, ticket, MostEndingAttempts);
         }
     }
 
@@ -205,6 +209,12 @@ public sealed class FaultTransport : ITransport
     /// <param name="number">A number that belongs to the event.</param>
     internal void Tell(string what, object? subject = null, long? number = null) =>
         _process?.Tell(what, subject, number);
+
+    private static void EndSession(ServerEnd server, SessionTicket ticket, int attempts)
+    {
+        Action? again = attempts > 1 ? () => EndSession(server, ticket, attempts - 1) : null;
+        WorkScheduler.For(server.TimeProvider).Post(() => new SessionEnder(server.Transport, ticket, again).Start());
+    }
 
     private void Begin(Cut cut)
     {

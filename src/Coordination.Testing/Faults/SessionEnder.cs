@@ -5,11 +5,18 @@ using Coordination.Transports;
 namespace Coordination.Testing;
 
 /// <summary>Takes a session over by its ticket and closes it.</summary>
-internal sealed class SessionEnder(ITransport transport, SessionTicket ticket) : IConnectionSink
+/// <param name="transport">The way to a server.</param>
+/// <param name="ticket">The session.</param>
+/// <param name="whenInterrupted">
+/// Called if a server was reached, and yet the session may live on. That happens if its owner takes it back first.
+/// </param>
+internal sealed class SessionEnder(ITransport transport, SessionTicket ticket, Action? whenInterrupted = null)
+    : IConnectionSink
 {
     private const int TimeoutMs = 10_000;
 
     private ITransportConnection? _connection;
+    private bool _wasInterrupted;
 
     /// <summary>Whether the session is over for certain.</summary>
     public bool IsDone { get; private set; }
@@ -34,15 +41,24 @@ internal sealed class SessionEnder(ITransport transport, SessionTicket ticket) :
 
     public void OnAnswer(int xid, in Answer<Response> answer)
     {
-        IsDone = true;
-        _connection?.Dispose();
+        IsDone = answer.Code is ErrorCode.Ok or ErrorCode.SessionExpired;
+        End(isInterrupted: !IsDone);
     }
 
     public void OnEvent(WatchEvent change)
     {
     }
 
-    public void OnClosed(CloseReason why)
+    public void OnClosed(CloseReason why) => End(isInterrupted: !IsDone && why is not CloseReason.Unreachable);
+
+    // A connection may close behind a refusal, and that is one interruption.
+    private void End(bool isInterrupted)
     {
+        _connection?.Dispose();
+        if (isInterrupted && !_wasInterrupted)
+        {
+            _wasInterrupted = true;
+            whenInterrupted?.Invoke();
+        }
     }
 }

@@ -38,7 +38,7 @@ public sealed record ContractCase(
         {
             var ended = new Completion<bool>(WorkScheduler.For(host.TimeProvider));
             ITimer limit = host.TimeProvider.CreateTimer(
-                _ => ended.TrySetException(new ContractBrokenException($"Not shown within {host.Patience}.")),
+                _ => ended.TrySetException(context.TimeIsUp()),
                 state: null,
                 host.Patience > TimeProviderExtensions.LongestTimer ? Timeout.InfiniteTimeSpan : host.Patience,
                 Timeout.InfiniteTimeSpan);

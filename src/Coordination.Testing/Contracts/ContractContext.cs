@@ -19,6 +19,7 @@ public sealed class ContractContext : IAsyncDisposable
     private readonly bool _identifies;
     private readonly List<IAsyncDisposable> _opened = [];
     private ICoordinationClient? _client;
+    private volatile string? _awaited;
 
     internal ContractContext(ContractHost host, ContractNeeds needs)
     {
@@ -120,11 +121,19 @@ public sealed class ContractContext : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(isSo);
         long begin = _host.TimeProvider.GetTimestamp();
-        while (!await isSo().ConfigureAwait(false))
+        _awaited = what;
+        try
         {
-            if (_host.TimeProvider.GetElapsedTime(begin) > _host.Patience.Finite())
-                throw new ContractBrokenException($"After {_host.Patience} this did not happen: {what}.");
-            await DelayAsync(LookAgain).ConfigureAwait(false);
+            while (!await isSo().ConfigureAwait(false))
+            {
+                if (_host.TimeProvider.GetElapsedTime(begin) > _host.Patience.Finite())
+                    throw TimeIsUp();
+                await DelayAsync(LookAgain).ConfigureAwait(false);
+            }
+        }
+        finally
+        {
+            _awaited = null;
         }
     }
 
@@ -134,6 +143,11 @@ public sealed class ContractContext : IAsyncDisposable
         foreach (IAsyncDisposable opened in _opened)
             await opened.DisposeAsync().ConfigureAwait(false);
     }
+
+    /// <summary>The failure of a case that takes too long. It names the condition that the case waits for.</summary>
+    internal ContractBrokenException TimeIsUp() => new(_awaited is { } what
+        ? $"After {_host.Patience} this did not happen: {what}."
+        : $"Not shown within {_host.Patience}.");
 
     internal async Task BeginAsync()
     {

@@ -10,17 +10,16 @@ public sealed class OnVirtualTime : IContractHost
 {
     public static ContractNeeds Offers => Ensembles.Offers | ContractNeeds.Time;
 
-    public static Task RunAsync(ContractCase contract) => RunAsync(contract, (transport, _) => transport);
+    public static Task RunAsync(ContractCase contract) =>
+        Simulation.RunAsync(1, simulation => RunAsync(contract, simulation, static transport => transport));
 
-    internal static Task RunAsync(ContractCase contract, Func<ITransport, TimeProvider, ITransport> wrap) =>
-        Simulation.RunAsync(1, async simulation =>
-        {
-            var random = new SeededRandom(simulation.Seed);
-            InMemoryEnsembleOptions options = Ensembles.Options(contract.Needs);
-            options.TimeProvider = simulation.TimeProvider;
-            options.DrawRandom = random.NextBytes;
-            await using InMemoryEnsemble ensemble = InMemoryEnsemble.Start(options);
-            ITransport transport = wrap(ensemble.Transport, simulation.TimeProvider);
-            await contract.RunAsync(new ContractHost(transport, simulation.TimeProvider, Offers));
-        });
+    internal static async Task RunAsync(ContractCase contract, Simulation simulation, Func<ITransport, ITransport> wrap)
+    {
+        var random = new SeededRandom(simulation.Seed);
+        InMemoryEnsembleOptions options = Ensembles.Options(contract.Needs);
+        options.TimeProvider = simulation.TimeProvider;
+        options.DrawRandom = random.NextBytes;
+        await using InMemoryEnsemble ensemble = InMemoryEnsemble.Start(options);
+        await contract.RunAsync(new ContractHost(wrap(ensemble.Transport), simulation.TimeProvider, Offers));
+    }
 }

@@ -10,6 +10,6 @@ public sealed class ThroughFaultTransport : IContractHost
 {
     public static ContractNeeds Offers => OnVirtualTime.Offers;
 
-    public static Task RunAsync(ContractCase contract) => OnVirtualTime.RunAsync(
-        contract, (transport, clock) => new FaultTransport(transport, Faults.None, seed: 1, clock));
+    public static Task RunAsync(ContractCase contract) => Simulation.RunAsync(1, simulation => OnVirtualTime.RunAsync(
+        contract, simulation, inner => new FaultTransport(inner, Faults.None, seed: 1, simulation.TimeProvider)));
 }

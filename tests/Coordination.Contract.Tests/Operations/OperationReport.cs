@@ -1,5 +1,6 @@
 using Coordination.Contract.Tests.Hosts;
 using Coordination.Requests;
+using Coordination.Testing;
 using Coordination.Testing.Contracts;
 using Coordination.Testing.Contracts.Cases;
 
@@ -74,7 +75,8 @@ internal static class OperationReport
         public static async Task<CaseRun> OfAsync(ContractCase contract)
         {
             var witness = new Witness();
-            await OnVirtualTime.RunAsync(contract, (transport, _) => new WitnessTransport(transport, witness));
+            await Simulation.RunAsync(1, simulation =>
+                OnVirtualTime.RunAsync(contract, simulation, transport => new WitnessTransport(transport, witness)));
             return new CaseRun(
                 contract.Name,
                 Enum.GetValues<OpCode>().ToDictionary(operation => operation, witness.AnswersTo),

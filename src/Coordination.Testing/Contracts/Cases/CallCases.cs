@@ -1,5 +1,3 @@
-using Coordination.Requests;
-using Coordination.Transports;
 using static Coordination.Testing.Contracts.ContractCases;
 
 namespace Coordination.Testing.Contracts.Cases;
@@ -103,7 +101,7 @@ internal static class CallCases
         await CutOffAsync(c, client, link);
 
         Task call = c.CallAsync(operation, client, c.Root / "x", default);
-        await EndSessionAsync(c, client);
+        await SessionCases.EndSessionAsync(c, client);
         link.Heal();
 
         SessionExpiredException gone = await Expect.ThrowsAsync<SessionExpiredException>(() => call);
@@ -117,7 +115,7 @@ internal static class CallCases
         link.Partition();
 
         Task call = c.CallAsync(operation, client, c.Root / "x", default);
-        await EndSessionAsync(c, client);
+        await SessionCases.EndSessionAsync(c, client);
         link.Disconnect();
         link.Heal();
 
@@ -201,13 +199,5 @@ internal static class CallCases
         link.Disconnect();
         await c.WaitUntilAsync(
             () => Task.FromResult(client.State == ConnectionState.Suspended), "the client knows that it is cut off");
-    }
-
-    // Ends the session by its ticket, on another connection.
-    private static async Task EndSessionAsync(ContractContext c, ICoordinationClient client)
-    {
-        BareConnection thief = await c.OpenAsync(client.Session.Ticket);
-        Answer<Response> closed = await thief.SendAsync(new CloseSessionRequest());
-        Expect.Equal(ErrorCode.Ok, closed.Code);
     }
 }

@@ -1,4 +1,5 @@
 using Coordination.Requests;
+using Coordination.Transports;
 using static Coordination.Testing.Contracts.ContractCases;
 
 namespace Coordination.Testing.Contracts.Cases;
@@ -19,14 +20,25 @@ internal static class SessionCases
         Case("Closing a session deletes its ephemeral znodes as one change", ClosesAtOnceAsync),
     ];
 
-    /// <summary>Ends a client's session by its ticket, and waits until the client knows.</summary>
-    public static async Task EndSessionAsync(ContractContext c, ICoordinationClient client)
+    /// <summary>
+    /// Ends a client's session by its ticket. The client must be cut off, or it may take the session back first.
+    /// </summary>
+    public static async Task EndSessionAsync(ContractContext c, ICoordinationClient cutOff)
     {
-        ICoordinationSession session = client.Session;
-        BareConnection thief = await c.OpenAsync(session.Ticket);
-        await thief.SendAsync(new CloseSessionRequest());
+        BareConnection thief = await c.OpenAsync(cutOff.Session.Ticket);
+        Answer<Response> closed = await thief.SendAsync(new CloseSessionRequest());
+        Expect.Equal(ErrorCode.Ok, closed.Code);
+    }
+
+    /// <summary>Ends a client's session, and waits until the client has the next.</summary>
+    public static async Task ReplaceSessionAsync(ContractContext c, ICoordinationClient client, FaultTransport link)
+    {
+        SessionId before = client.Session.Id;
+        link.Partition();
+        await EndSessionAsync(c, client);
+        link.Heal();
         await c.WaitUntilAsync(
-            () => Task.FromResult(client.Session.Id != session.Id && client.State == ConnectionState.Connected),
+            () => Task.FromResult(client.Session.Id != before && client.State == ConnectionState.Connected),
             "the client has another session");
     }
 
@@ -74,11 +86,11 @@ internal static class SessionCases
 
     private static async Task NextAsync(ContractContext c)
     {
-        ICoordinationClient other = await c.ConnectAsync();
+        (ICoordinationClient other, FaultTransport link) = await c.ConnectByLinkAsync();
         await other.CreateAsync(c.Root / "e", mode: CreateMode.Ephemeral);
         ICoordinationSession before = other.Session;
 
-        await EndSessionAsync(c, other);
+        await ReplaceSessionAsync(c, other, link);
 
         Expect.True(!before.IsValid);
         // Another thread cancels the token, and the next session does not wait for it.

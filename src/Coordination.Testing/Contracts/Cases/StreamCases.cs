@@ -115,13 +115,13 @@ internal static class StreamCases
 
     private static async Task NextSessionAsync(ContractContext c)
     {
-        ICoordinationClient watcher = await c.ConnectAsync();
+        (ICoordinationClient watcher, FaultTransport link) = await c.ConnectByLinkAsync();
         await using IAsyncEnumerator<WatchEvent> stream =
             watcher.WatchAsync(c.Root, new WatchOptions { Recursive = true }).GetAsyncEnumerator();
         await NextAsync(stream);
         SessionId before = watcher.Session.Id;
 
-        await SessionCases.EndSessionAsync(c, watcher);
+        await SessionCases.ReplaceSessionAsync(c, watcher, link);
         await c.Client.CreateAsync(c.Root / "x");
 
         Expect.Equal((WatchEventType.NodeCreated, c.Root / "x"), await NextOf(stream));

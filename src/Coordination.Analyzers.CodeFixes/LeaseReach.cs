@@ -30,12 +30,16 @@ internal static class LeaseReach
         _ => false,
     };
 
-    // A function may run later. So may what is returned or assigned, unless it is awaited first.
     private static bool Leaves(LocalDeclarationStatementSyntax local) =>
         ScopeOf(local).OfType<IdentifierNameSyntax>().Any(name =>
             local.Declaration.Variables.Any(one => one.Identifier.ValueText == name.Identifier.ValueText)
-            && name.Ancestors().TakeWhile(outer => !outer.Contains(local)).Any(static outer =>
-                outer is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax
-                    or ReturnStatementSyntax { Expression: not AwaitExpressionSyntax }
-                    or AssignmentExpressionSyntax { Right: not AwaitExpressionSyntax }));
+            && name.Ancestors().TakeWhile(outer => !outer.Contains(local)).Any(MayRunLater));
+
+    // A function may run later. So may what is returned, assigned or handed on, unless it is awaited first.
+    private static bool MayRunLater(SyntaxNode code) => code
+        is AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax
+        or ReturnStatementSyntax { Expression: not AwaitExpressionSyntax }
+        or AssignmentExpressionSyntax { Right: not AwaitExpressionSyntax }
+        || (code is ArgumentSyntax { Expression: InvocationExpressionSyntax }
+            && !code.Ancestors().OfType<AwaitExpressionSyntax>().Any());
 }

@@ -33,6 +33,9 @@ public sealed class UndisposedLeaseFixTests : IDisposable
     [InlineData(
         "await mutex.AcquireAsync(); { await queue.TakeAsync(); }",
         "await using var lease = await mutex.AcquireAsync(); { await using var lease2 = await queue.TakeAsync(); }")]
+    [InlineData(
+        "var mine = await mutex.AcquireAsync(); await Task.WhenAll(WorkAsync(mine.Lost));",
+        "await using var mine = await mutex.AcquireAsync(); await Task.WhenAll(WorkAsync(mine.Lost));")]
     public async Task All_leases_of_a_file_are_declared_with_await_using(string body, string mended)
     {
         Document document = DocumentOf(body);
@@ -79,6 +82,7 @@ public sealed class UndisposedLeaseFixTests : IDisposable
     [InlineData("try { await mutex.AcquireAsync(); Console.WriteLine(); } catch { return; } await WorkAsync(stop);")]
     [InlineData("var mine = await mutex.AcquireAsync(); _ = WorkAsync(mine.Lost);")]
     [InlineData("var mine = await mutex.AcquireAsync(); _ = Task.Run(Work); Task Work() => WorkAsync(mine.Lost);")]
+    [InlineData("var all = new List<Task>(); var mine = await mutex.AcquireAsync(); all.Add(WorkAsync(mine.Lost));")]
     public async Task A_lease_for_work_after_its_block_gets_no_offer(string body) =>
         Assert.Empty(await OffersAsync(DocumentOf(body)));
 

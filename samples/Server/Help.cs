@@ -30,7 +30,7 @@ internal static class Help
           --tick-ms N                        ZooKeeper's tick, or with --peers the heartbeat          (1000, or 50)
           --min-session-ms N                 shortest session time-out granted       (1000, or 2 ticks if less)
           --max-session-ms N                 longest session time-out granted        (40000, or 20 ticks if more)
-                                             these two defaults are at least 50, and with --peers ignore the tick
+                                             the first default is 50 or more; with --peers both ignore the tick
           --four-letter-words LIST           comma list of those answered, * for all                  (srvr,ruok,mntr)
           --super-digest USER:BASE64SHA1     the super user, as ZooKeeper's superDigest               (none)
           --sasl-user NAME=PASSWORD          an account for SASL DIGEST-MD5; repeatable               (none: refused)

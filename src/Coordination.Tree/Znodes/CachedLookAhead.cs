@@ -20,7 +20,7 @@ internal sealed class CachedLookAhead(ZnodeSlots slots, PathCache found, LookAhe
     private const int RememberedPaths = 256;
 
     /// <summary>The most new paths among the last 32 that count as repetition. 1,000 hot znodes give 24.</summary>
-    private const int MostNews = 12;
+    private const int MostNewPaths = 12;
 
     private readonly ulong[] _hashes = new ulong[LookAhead.MostPaths];
     private readonly ushort[] _remembered = new ushort[RememberedPaths]; // The upper bits of their hashes.
@@ -28,14 +28,14 @@ internal sealed class CachedLookAhead(ZnodeSlots slots, PathCache found, LookAhe
     private uint _lookedAt;
 
     // One bit for each of the last 32 paths: 1 if it was not remembered.
-    private uint _news;
+    private uint _newPaths;
 
     // The sum of what was read. Without it the compiler would leave the reads out.
     private int _read;
 
     /// <inheritdoc cref="LookAhead.IsWorthwhile" />
-    public bool IsWorthwhile =>
-        BitOperations.PopCount(_news) > MostNews || unchecked(fromRoot.Searches - _lookedAt) >= SearchesPerLook;
+    public bool IsWorthwhile => BitOperations.PopCount(_newPaths) > MostNewPaths
+        || unchecked(fromRoot.Searches - _lookedAt) >= SearchesPerLook;
 
     /// <summary>The number of paths so far for which the cache had a znode.</summary>
     public long Arrivals { get; private set; }
@@ -45,7 +45,7 @@ internal sealed class CachedLookAhead(ZnodeSlots slots, PathCache found, LookAhe
         ulong hash = PathHash.Of(slots[ZnodeStore.RootSlot].PathHash, path);
         found.FetchAhead(hash);
         ref ushort remembered = ref _remembered[hash % RememberedPaths];
-        _news = (_news << 1) | (remembered == (ushort)(hash >> 48) ? 0u : 1u);
+        _newPaths = (_newPaths << 1) | (remembered == (ushort)(hash >> 48) ? 0u : 1u);
         (remembered, _lookedAt) = ((ushort)(hash >> 48), fromRoot.Searches);
         _hashes[_count++] = hash;
         if (_count == _hashes.Length)

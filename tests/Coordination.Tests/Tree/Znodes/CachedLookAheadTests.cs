@@ -14,7 +14,7 @@ public sealed class CachedLookAheadTests
     private CachedLookAhead Ahead => _tree.Tree.CachedLookAhead;
 
     [Fact]
-    public void It_arrives_only_at_cached_znodes_whatever_the_text_and_changes_nothing()
+    public void It_arrives_at_cached_znodes_and_no_text_changes_the_tree()
     {
         _tree.Create("/hot");
         _tree.Create("/gone");

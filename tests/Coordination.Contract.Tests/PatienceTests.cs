@@ -12,6 +12,13 @@ public sealed class PatienceTests
         await FailureOfAsync(static c => c.WaitUntilAsync(static () => Task.FromResult(false), "pigs fly")));
 
     [Fact]
+    public async Task A_wait_that_ends_does_not_hide_one_beside_it() => Assert.Equal(
+        "After 00:02:00 this did not happen: pigs fly.",
+        await FailureOfAsync(static c => Task.WhenAll(
+            c.WaitUntilAsync(static () => Task.FromResult(false), "pigs fly"),
+            c.WaitUntilAsync(static () => Task.FromResult(true), "all is well"))));
+
+    [Fact]
     public async Task A_wait_that_is_over_is_not_blamed() => Assert.Equal(
         "Not shown within 00:02:00.",
         await FailureOfAsync(static async c =>

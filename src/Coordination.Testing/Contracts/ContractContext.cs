@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Coordination.Requests;
 using Coordination.Testing.Contracts.Cases;
 using Coordination.Transports;
@@ -19,7 +20,7 @@ public sealed class ContractContext : IAsyncDisposable
     private readonly bool _identifies;
     private readonly List<IAsyncDisposable> _opened = [];
     private ICoordinationClient? _client;
-    private volatile string? _awaited;
+    private ImmutableList<string> _awaited = []; // Waits may overlap.
 
     internal ContractContext(ContractHost host, ContractNeeds needs)
     {
@@ -121,19 +122,19 @@ public sealed class ContractContext : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(isSo);
         long begin = _host.TimeProvider.GetTimestamp();
-        _awaited = what;
+        ImmutableInterlocked.Update(ref _awaited, all => all.Add(what));
         try
         {
             while (!await isSo().ConfigureAwait(false))
             {
                 if (_host.TimeProvider.GetElapsedTime(begin) > _host.Patience.Finite())
-                    throw TimeIsUp();
+                    throw NotHappened(what);
                 await DelayAsync(LookAgain).ConfigureAwait(false);
             }
         }
         finally
         {
-            _awaited = null;
+            ImmutableInterlocked.Update(ref _awaited, all => all.Remove(what));
         }
     }
 
@@ -145,9 +146,8 @@ public sealed class ContractContext : IAsyncDisposable
     }
 
     /// <summary>The failure of a case that takes too long. It names the condition that the case waits for.</summary>
-    internal ContractBrokenException TimeIsUp() => new(_awaited is { } what
-        ? $"After {_host.Patience} this did not happen: {what}."
-        : $"Not shown within {_host.Patience}.");
+    internal ContractBrokenException TimeIsUp() => Volatile.Read(ref _awaited) is [var what, ..]
+        ? NotHappened(what) : new ContractBrokenException($"Not shown within {_host.Patience}.");
 
     internal async Task BeginAsync()
     {
@@ -173,6 +173,9 @@ public sealed class ContractContext : IAsyncDisposable
         await DescribeAsync(client, Root, lines).ConfigureAwait(false);
         return string.Join('\n', lines);
     }
+
+    private ContractBrokenException NotHappened(string what) =>
+        new($"After {_host.Patience} this did not happen: {what}.");
 
     private FaultTransport MakeLink() =>
         new(_transport, Faults.None, (ulong)_opened.Count, _host.TimeProvider);

@@ -12,9 +12,12 @@ public sealed class AboveCluster : IContractHost
 
     public static ContractNeeds Offers => OnVirtualTime.Offers;
 
-    public static Task RunAsync(ContractCase contract) => Simulation.RunAsync(1, async simulation =>
+    public static Task RunAsync(ContractCase contract) =>
+        Simulation.RunAsync(1, simulation => RunAsync(contract, simulation, Faults.None));
+
+    internal static async Task RunAsync(ContractCase contract, Simulation simulation, Faults betweenReplicas)
     {
-        SimulatedEnsemble cluster = simulation.Cluster(configure: options =>
+        SimulatedEnsemble cluster = simulation.Cluster(faults: betweenReplicas, configure: options =>
         {
             options.EnforceQuota = true;
             Ensembles.Prepare(options, contract.Needs);
@@ -22,7 +25,7 @@ public sealed class AboveCluster : IContractHost
         while (!cluster.IsServing)
             await simulation.TimeProvider.DelayAsync(Moment);
         await contract.RunAsync(new ContractHost(new InTurn(cluster), simulation.TimeProvider, Offers));
-    });
+    }
 
     private sealed class InTurn(SimulatedEnsemble cluster) : ITransport
     {

@@ -4,8 +4,8 @@ using Coordination.Testing.Contracts;
 namespace Coordination.Contract.Tests.Hosts;
 
 /// <summary>
-/// In memory, on virtual time, with many seeds. Some messages are much slower than others, as on a busy machine. So a
-/// case fails here if it needs one connection to be faster than another.
+/// In memory, on virtual time. Some messages are much slower than others, as on a busy machine. So a case may fail
+/// here if it needs one connection to be faster than another.
 /// </summary>
 public sealed class OverUnevenLinks : IContractHost
 {

@@ -52,6 +52,7 @@ internal static class AclCases
         await owner.SetAclAsync(
             c.Root / "locked", [.. Acl.ReadOnly, new Acl(Permissions.All, AuthId.Creator)]);
         await owner.DisposeAsync();
+        await c.Client.SyncAsync(c.Root);
     }
 
     /// <summary>Creates a znode "hidden" that only its owner may read.</summary>
@@ -60,6 +61,7 @@ internal static class AclCases
         ICoordinationClient owner = await OwnerAsync(c);
         await owner.CreateAsync(c.Root / "hidden", options: new CreateOptions { Acl = Acl.CreatorAll });
         await owner.DisposeAsync();
+        await c.Client.SyncAsync(c.Root);
     }
 
     /// <summary>Connects a client with the owner's credentials.</summary>

@@ -102,6 +102,7 @@ internal static class CreateModeCases
 
         await other.DetachAsync();
         ICoordinationClient heir = await c.ConnectAsync(new CoordinationClientOptions { Resume = ticket });
+        await heir.SyncAsync(c.Root);
 
         Expect.Equal(ticket.Id, heir.Session.Id);
         Expect.Sequence([c.Root / "e"], await heir.GetEphemeralsAsync(c.Root));

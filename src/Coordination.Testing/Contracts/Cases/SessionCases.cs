@@ -68,6 +68,7 @@ internal static class SessionCases
         var ticket = new SessionTicket(first.Session.Session, first.Session.Password);
 
         ICoordinationClient heir = await c.ConnectAsync(new CoordinationClientOptions { Resume = ticket });
+        await heir.SyncAsync(c.Root);
 
         Expect.Equal(ticket.Id, heir.Session.Id);
         Expect.Equal(ticket.Id, (await heir.GetAsync(c.Root / "e")).Stat.EphemeralOwner);

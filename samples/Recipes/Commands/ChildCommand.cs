@@ -22,6 +22,8 @@ internal static partial class ChildCommand
     // The command replaces the shell, so it has the shell's process id and exit code. The code is 127 if it is missing.
     private const string Launch = "exec \"$0\" \"$@\" >&2";
 
+    private const int MostKillingRounds = 6;
+
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(20);
 
     /// <summary>Runs the command to its end, and returns its exit code.</summary>
@@ -75,14 +77,13 @@ internal static partial class ChildCommand
         long since = Stopwatch.GetTimestamp();
         descendants.Find().ForEach(static one => _ = SendSignal(one, SigTerm));
 
+        while (descendants.Find().Count > 0 && Stopwatch.GetElapsedTime(since) < EndLimits.Grace)
+            await Task.Delay(Look);
+
         // One may start another just before it is killed. One of another user cannot be killed at all.
-        while (descendants.Find().Count > 0)
+        for (int round = 0; round < MostKillingRounds && descendants.Find().Count > 0; round++)
         {
-            TimeSpan passed = Stopwatch.GetElapsedTime(since);
-            if (passed >= EndLimits.Grace)
-                Kill(child, descendants);
-            if (passed >= EndLimits.Grace + EndLimits.LastWord)
-                return;
+            Kill(child, descendants);
             await Task.Delay(Look);
         }
     }

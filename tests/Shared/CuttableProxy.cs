@@ -14,6 +14,7 @@ internal sealed class CuttableProxy : IAsyncDisposable
     private readonly IPEndPoint _server;
     private readonly Func<Socket, IPEndPoint, Task>? _connect;
     private readonly Task _accepting;
+    private readonly TaskCompletionSource _turnedAway = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool _isCut;
     private volatile TaskCompletionSource _flow = new();
 
@@ -30,6 +31,9 @@ internal sealed class CuttableProxy : IAsyncDisposable
 
     /// <summary>As clients take it: <c>127.0.0.1:port</c>.</summary>
     public string ConnectString => $"{_listener.LocalEndpoint}";
+
+    /// <summary>Ends when a new connection has been cut for the first time.</summary>
+    public Task TurnedAway => _turnedAway.Task;
 
     /// <summary>Cuts every connection there is, and every new one at once, until <see cref="Heal"/>.</summary>
     public void Cut()
@@ -84,7 +88,11 @@ internal sealed class CuttableProxy : IAsyncDisposable
         _sockets.Add(client);
         _sockets.Add(server);
         if (_isCut)
+        {
             DisposeSockets();
+            _turnedAway.TrySetResult();
+        }
+
         try
         {
             await (_connect?.Invoke(server, _server) ?? server.ConnectAsync(_server));

@@ -8,7 +8,7 @@ internal static class AnswerLength
     // With these, data whose length is a power of two gets the next size of buffer at once.
     private const int LengthAndStatBytes = 72;
 
-    /// <summary>The bytes of the data and the names in an answer. The whole answer is never shorter.</summary>
+    /// <summary>The bytes of the data with its stat, or of the names. The whole answer is never shorter.</summary>
     public static long AtLeast(Response? body) => body switch
     {
         GetDataResponse read => LengthAndStatBytes + read.Data.Length,

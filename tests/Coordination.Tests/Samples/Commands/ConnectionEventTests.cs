@@ -18,8 +18,19 @@ public sealed class ConnectionEventTests : CommandTests
         await LossAsync(contender);
         Server.Proxy.Heal();
 
-        Assert.Equal("connected", State(await EventAsync(contender, "connection")));
-        Assert.True(Token(await EventAsync(contender, "acquired")) > Token(first));
+        // Two tasks write these events, in any order.
+        JsonElement? connection = null, acquired = null;
+        while (connection is null || acquired is null)
+        {
+            JsonElement line = await AnyEventAsync(contender);
+            if (Name(line) == "connection")
+                connection ??= line;
+            if (Name(line) == "acquired")
+                acquired ??= line;
+        }
+
+        Assert.Equal("connected", State(connection.Value));
+        Assert.True(Token(acquired.Value) > Token(first));
         await TerminateAsync(contender);
         Assert.Equal(0, contender.ExitCode);
     }
@@ -59,6 +70,7 @@ public sealed class ConnectionEventTests : CommandTests
     {
         Server.Proxy.Cut();
         Process contender = StartLock("--wait-ms", "0");
+        await PatientlyAsync(Server.Proxy.TurnedAway.WaitAsync);
         Server.Proxy.Heal();
 
         Assert.Equal("ready", Name(await EventAsync(contender)));

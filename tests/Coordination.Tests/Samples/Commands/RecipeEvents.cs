@@ -99,10 +99,13 @@ internal static class RecipeEvents
     }
 
     /// <summary>Waits until it has ended.</summary>
-    public static async Task ExitAsync(Process process) => await PatientlyAsync(async late =>
+    public static Task ExitAsync(Process process) => PatientlyAsync(process.WaitForExitAsync);
+
+    /// <inheritdoc cref="PatientlyAsync{T}" />
+    public static Task PatientlyAsync(Func<CancellationToken, Task> wait) => PatientlyAsync(async late =>
     {
-        await process.WaitForExitAsync(late);
-        return process.ExitCode;
+        await wait(late);
+        return true;
     });
 
     /// <summary>Waits for a process, but not for ever for one that hangs.</summary>

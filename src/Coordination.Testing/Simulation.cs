@@ -222,12 +222,13 @@ public sealed partial class Simulation
             throw new InvalidOperationException("The simulation has no ensemble.");
         SessionTicket ticket = client.Session.Ticket;
         _test.Tell("ends the session", ticket.Id.ToString(), number: null);
-        ensemble.End(ticket, TimeProvider);
+        new SessionEnding(ensemble.FindLeader, ticket, TimeProvider).Start();
     }
 
     /// <summary>
     /// Plays the faults of a schedule, timed from this call, until <see cref="StopFaults"/>. They are added to the
-    /// faults of <see cref="InMemory"/>. The call may come before processes are spawned.
+    /// faults of <see cref="InMemory"/>. The call may come before processes are spawned. Without an ensemble, or after
+    /// <see cref="StopFaults"/>, nothing is played.
     /// </summary>
     public void Play(FaultSchedule schedule)
     {

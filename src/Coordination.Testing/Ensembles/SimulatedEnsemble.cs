@@ -48,6 +48,9 @@ public sealed class SimulatedEnsemble
     internal Exception? Failure =>
         _servers.Running.Select(ensemble => ensemble.Failure).FirstOrDefault(failure => failure is not null);
 
+    /// <summary>The sessions of the client processes.</summary>
+    internal OpenSessions Sessions { get; } = new();
+
     /// <summary>Every command, in order.</summary>
     internal OrderedCommands Ordered => _servers.Ordered;
 
@@ -77,17 +80,8 @@ public sealed class SimulatedEnsemble
         return [.. Ends.Skip(first), .. Ends.Take(first)];
     }
 
-    /// <summary>Ends a session. The request is repeated until a leader has answered.</summary>
-    internal void End(SessionTicket ticket, TimeProvider clock)
-    {
-        var ender = new SessionEnder(Transport, ticket);
-        Process.Post(ender.Start);
-        new DelayedWork(clock, () =>
-        {
-            if (!ender.IsDone)
-                End(ticket, clock);
-        }).Start(TimeSpan.FromSeconds(1));
-    }
+    /// <summary>The address of the current leader.</summary>
+    internal ServerEnd FindLeader() => new(Transport, Process.TimeProvider, Process);
 
     /// <inheritdoc cref="IServers.Suffer" />
     internal void Suffer(ScheduledFault fault) => _servers.Suffer(fault);

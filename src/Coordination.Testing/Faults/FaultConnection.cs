@@ -16,13 +16,13 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
     private readonly IConnectionSink _sink;
     private readonly FaultLane _toFar;
     private readonly FaultLane _toNear;
-    private readonly int? _lastStep;
+    private readonly BusyServer _busy;
     private readonly HashSet<int> _pings = [];
     private ITransportConnection? _far;
     private int _steps;
     private int _unanswered;
-    private int _unansweredFar;
-    private Zxid _shown;
+    private SessionId _asked;
+    private OpenSessions.Session? _session;
     private bool _isConnected;
     private bool _isForeign;
     private bool _isBroken;
@@ -36,14 +36,11 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
         Server = server;
         _toFar = new FaultLane(_lock, server.TimeProvider, transport.LinkToFar);
         _toNear = new FaultLane(_lock, transport.Near, transport.LinkToNear);
-        _lastStep = transport.Faults.DisconnectAtStep;
+        _busy = new BusyServer(transport, this);
     }
 
     /// <summary>The server at the far end.</summary>
     public ServerEnd Server { get; }
-
-    /// <summary>The ticket of the session; null until the session exists.</summary>
-    public SessionTicket? Ticket { get; private set; }
 
     /// <summary>The time-out that the ensemble granted the session; zero until the session exists.</summary>
     public TimeSpan SessionTimeout { get; private set; }
@@ -77,6 +74,7 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
     public void Connect(in ConnectRequest request)
     {
         ConnectRequest sent = request;
+        _asked = request.Session;
         _transport.Tell("connects", request.Session.ToString());
         SendToFar(() => _far!.Connect(sent)); // Not null: it was opened by the message before.
     }
@@ -98,7 +96,7 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
         {
             if (_isFarClosed || !_far.TryExecute(header, request, out answer))
                 return false;
-            _shown = answer.Zxid > _shown ? answer.Zxid : _shown;
+            _busy.Show(answer.Zxid);
         }
 
         _transport.Tell("executes", (IRequest)request, header.Xid);
@@ -126,7 +124,11 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
 
         if (request is not PingRequest) // Pings are too frequent: they would hide the other events.
             _transport.Tell("sends", (IRequest)request, header.Xid);
-        SendToFar(() => Hand(sentHeader, sent));
+        if (request is AuthRequest identity)
+            _session?.Credentials.Enqueue(identity);
+        if (request is CloseSessionRequest && _session is not null)
+            _transport.Sessions.Remove(_session.Ticket.Id);
+        SendToFar(() => _busy.Hand(_far!, sentHeader, sent)); // Not null: it was opened by an earlier message.
     }
 
     // The client and the ensemble are two processes, so the ensemble cannot be asked without a message.
@@ -176,8 +178,10 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
         {
             _transport.Tell(received.IsExpired
                 ? "is told that its session is gone" : "is connected", received.Session.ToString());
-            if (!received.IsExpired)
-                Ticket = new SessionTicket(received.Session, received.Password);
+            if (received.IsExpired)
+                _transport.Sessions.Remove(_asked);
+            else
+                _session = _transport.Sessions.Add(_transport, new SessionTicket(received.Session, received.Password));
             SessionTimeout = TimeSpan.FromMilliseconds(received.TimeoutMs);
             _isConnected = true;
             _isForeign = !received.RemembersAnswers;
@@ -187,9 +191,7 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
 
     void IConnectionSink.OnAnswer(int xid, in Answer<Response> answer)
     {
-        Answer<Response> received = answer;
-        Interlocked.Decrement(ref _unansweredFar);
-        _shown = answer.Zxid > _shown ? answer.Zxid : _shown;
+        Answer<Response> received = _busy.Take(xid, answer);
         SendToNear(() =>
         {
             bool isPing;
@@ -207,7 +209,11 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
         });
     }
 
-    void IConnectionSink.OnReceipt(int xid) => SendToNear(() => _sink.OnReceipt(xid));
+    void IConnectionSink.OnReceipt(int xid)
+    {
+        if (!_busy.IsPinged(xid))
+            SendToNear(() => _sink.OnReceipt(xid));
+    }
 
     void IConnectionSink.OnEvent(WatchEvent change) => SendToNear(() =>
     {
@@ -223,21 +229,6 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
             _toFar.Close();
             CloseNear(why, _transport.DrawLatency());
         }
-    }
-
-    // A refusal keeps the order of the answers. It is sent only if no other answer is pending, and only by a server
-    // that has heard the client.
-    private void Hand<T>(in RequestHeader header, in T request)
-        where T : struct, IRequest
-    {
-        bool isAlone = Interlocked.Increment(ref _unansweredFar) == 1;
-        bool mayBeRefused = isAlone && request is AddWatchRequest or SetWatchesRequest or GetDataRequest
-            or ExistsRequest or GetChildrenRequest or MultiReadRequest;
-        bool isRefused = mayBeRefused && _transport.Dice.Strikes(FaultKind.Throttle, Faults.Throttle);
-        if (isRefused && _far!.TryProveAlive()) // Not null: it was opened by an earlier message.
-            ((IConnectionSink)this).OnAnswer(header.Xid, new Answer<Response>(_shown, ErrorCode.ThrottledOp, null));
-        else
-            _far!.Send(header, request); // Not null: as above.
     }
 
     private void OpenFar()
@@ -294,7 +285,7 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
     {
         if (_isBroken)
             return !lane.IsCut;
-        if (++_steps == _lastStep || _transport.Dice.Strikes(FaultKind.Disconnect, Faults.Disconnect))
+        if (++_steps >= Faults.DisconnectAtStep || _transport.Dice.Strikes(FaultKind.Disconnect, Faults.Disconnect))
         {
             _transport.Tell("its connection breaks");
             _toFar.Cut();

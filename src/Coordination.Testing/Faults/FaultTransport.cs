@@ -14,8 +14,8 @@ namespace Coordination.Testing;
 /// </remarks>
 public sealed class FaultTransport : ITransport
 {
-    // A client may take its session back before it is closed. It seldom wins that race twice.
-    private const int MostEndingAttempts = 20;
+    // Outside of a simulation nothing tells when the test is over.
+    private const int MostEndingAttempts = 60;
 
     private readonly Lock _lock = new();
     private readonly SimulatedProcess? _process;
@@ -23,7 +23,6 @@ public sealed class FaultTransport : ITransport
     private readonly List<FaultConnection> _connections = [];
     private readonly SeededRandom _handshakes;
     private readonly List<Cut> _cuts = []; // They may overlap.
-    private FaultConnection? _lastServed; // The last closed connection that had a session.
     private StruckFault? _cut; // Null while the client is not cut off.
 
     /// <summary>Adds faults to a transport.</summary>
@@ -56,6 +55,7 @@ public sealed class FaultTransport : ITransport
         faults.Validate();
         _servers = servers;
         _process = process;
+        Sessions = process?.Simulation.Ensemble?.Sessions ?? new OpenSessions();
         Random = random;
         Dice = new FaultDice(random.Fork("faults"), process);
         _handshakes = random.Fork("handshakes");
@@ -86,6 +86,9 @@ public sealed class FaultTransport : ITransport
 
     /// <summary>Decides which messages and calls suffer a fault.</summary>
     internal FaultDice Dice { get; }
+
+    /// <summary>The sessions that can be ended.</summary>
+    internal OpenSessions Sessions { get; }
 
     /// <summary>Raised after each answer, before the code that waits for it continues.</summary>
     internal event Action? Answered;
@@ -128,10 +131,10 @@ public sealed class FaultTransport : ITransport
     public void Heal() => End(static _ => true);
 
     /// <summary>
-    /// Ends the client's session at the ensemble: a second connection takes the session over by its ticket and closes
-    /// it. If the client takes its session back first, this is repeated. It works with every transport. The client
-    /// learns of it when it is disconnected. If the client has no connection, its last session ends. Before the first
-    /// session the call does nothing.
+    /// Ends the session of each client of this transport, connected or not: a second connection takes the session over
+    /// by its ticket and closes it. This works with every transport. The client learns of it when it is disconnected.
+    /// Before the first session the call does nothing. If an attempt fails, another follows every second: in a
+    /// simulation until <see cref="Simulation.StopFaults"/>, and elsewhere for a minute.
     /// </summary>
     /// <remarks>
     /// The session ends before the client's <see cref="ICoordinationSession.ValidUntil"/>, unlike one that expires
@@ -140,16 +143,13 @@ public sealed class FaultTransport : ITransport
     /// </remarks>
     public void ExpireSession()
     {
-        FaultConnection?[] served = [.. Connections().Where(static connection => connection.Ticket is not null)];
-        foreach (FaultConnection? connection in served.DefaultIfEmpty(_lastServed))
-        {
-            if (connection?.Ticket is not { } ticket)
-                continue;
-            Tell("is to lose its session", ticket.Id.ToString());
+        OpenSessions.Session[] sessions = Sessions.Of(this);
+        if (sessions.Length > 0)
             _process?.Simulation.Journal.Add(_process, FaultKind.EndSession);
-            ServerEnd server = _servers.Select(static find => find()).Prepend(connection.Server)
-                .FirstOrDefault(static one => !one.IsGone, connection.Server);
-            EndSession(server, ticket, MostEndingAttempts);
+        foreach (OpenSessions.Session session in sessions)
+        {
+            Tell("is to lose its session", session.Ticket.Id.ToString());
+            EndingOf(session).Start();
         }
     }
 
@@ -197,11 +197,7 @@ public sealed class FaultTransport : ITransport
     {
         connection.Server.Process?.Crashed -= connection.Break;
         lock (_lock)
-        {
             _connections.Remove(connection);
-            if (connection.Ticket is not null)
-                _lastServed = connection;
-        }
     }
 
     /// <param name="what">The event, as a verb.</param>
@@ -210,10 +206,22 @@ public sealed class FaultTransport : ITransport
     internal void Tell(string what, object? subject = null, long? number = null) =>
         _process?.Tell(what, subject, number);
 
-    private static void EndSession(ServerEnd server, SessionTicket ticket, int attempts)
+    private SessionEnding EndingOf(OpenSessions.Session session)
     {
-        Action? again = attempts > 1 ? () => EndSession(server, ticket, attempts - 1) : null;
-        WorkScheduler.For(server.TimeProvider).Post(() => new SessionEnder(server.Transport, ticket, again).Start());
+        if (_process?.Simulation is not { Ensemble: { } ensemble } simulation)
+        {
+            return new SessionEnding(_servers[0], session.Ticket, Near)
+            {
+                Credentials = session.Credentials,
+                GoesOn = static attempts => attempts < MostEndingAttempts,
+            };
+        }
+
+        bool wereStopped = simulation.AreFaultsStopped;
+        return new SessionEnding(ensemble.FindLeader, session.Ticket, simulation.FaultClock)
+        {
+            GoesOn = _ => wereStopped || !simulation.AreFaultsStopped,
+        };
     }
 
     private void Begin(Cut cut)

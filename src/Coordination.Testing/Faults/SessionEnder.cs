@@ -4,22 +4,22 @@ using Coordination.Transports;
 
 namespace Coordination.Testing;
 
-/// <summary>Takes a session over by its ticket and closes it.</summary>
-/// <param name="transport">The way to a server.</param>
-/// <param name="ticket">The session.</param>
-/// <param name="whenInterrupted">
-/// Called if a server was reached, and yet the session may live on. That happens if its owner takes it back first.
-/// </param>
-internal sealed class SessionEnder(ITransport transport, SessionTicket ticket, Action? whenInterrupted = null)
+/// <summary>One attempt of a <see cref="SessionEnding"/>: takes a session over by its ticket and closes it.</summary>
+internal sealed class SessionEnder(ITransport transport, SessionTicket ticket, IEnumerable<AuthRequest> credentials)
     : IConnectionSink
 {
     private const int TimeoutMs = 10_000;
 
     private ITransportConnection? _connection;
-    private bool _wasInterrupted;
+    private int? _closingXid;
+    private volatile bool _isDone;
+    private volatile bool _isOver;
 
-    /// <summary>Whether the session is over for certain.</summary>
-    public bool IsDone { get; private set; }
+    /// <summary>Whether the session has ended for certain.</summary>
+    public bool IsDone => _isDone;
+
+    /// <summary>Whether this attempt has ended, with or without success.</summary>
+    public bool IsOver => _isOver;
 
     public void Start()
     {
@@ -28,37 +28,40 @@ internal sealed class SessionEnder(ITransport transport, SessionTicket ticket, A
             new ConnectRequest(ticket.Id, ticket.Password, TimeoutMs, Zxid.None, AcceptsReadOnly: false));
     }
 
-    // The xid is above all that the session has used, so the request does not count as a retry.
+    public void Stop()
+    {
+        _isOver = true;
+        _connection?.Dispose();
+    }
+
+    // The xids are above all that the session has used, so no request counts as a retry.
     public void OnConnected(in ConnectResponse answer)
     {
-        IsDone = answer.IsExpired;
         if (answer.IsExpired)
-            _connection?.Dispose();
-        else
-            _connection?.Send(
-                new RequestHeader(Xids.After(answer.LastXid), answer.LastXid), new CloseSessionRequest());
+        {
+            _isDone = true;
+            Stop();
+            return;
+        }
+
+        int xid = answer.LastXid;
+        foreach (AuthRequest identity in credentials)
+            _connection?.Send(new RequestHeader(xid = Xids.After(xid), answer.LastXid), identity);
+        _closingXid = Xids.After(xid);
+        _connection?.Send(new RequestHeader(_closingXid.Value, answer.LastXid), new CloseSessionRequest());
     }
 
     public void OnAnswer(int xid, in Answer<Response> answer)
     {
-        IsDone = answer.Code is ErrorCode.Ok or ErrorCode.SessionExpired;
-        End(isInterrupted: !IsDone);
+        if (xid != _closingXid)
+            return;
+        _isDone = answer.Code is ErrorCode.Ok or ErrorCode.SessionExpired;
+        Stop();
     }
 
     public void OnEvent(WatchEvent change)
     {
     }
 
-    public void OnClosed(CloseReason why) => End(isInterrupted: !IsDone && why is not CloseReason.Unreachable);
-
-    // A connection may close behind a refusal, and that is one interruption.
-    private void End(bool isInterrupted)
-    {
-        _connection?.Dispose();
-        if (isInterrupted && !_wasInterrupted)
-        {
-            _wasInterrupted = true;
-            whenInterrupted?.Invoke();
-        }
-    }
+    public void OnClosed(CloseReason why) => Stop();
 }

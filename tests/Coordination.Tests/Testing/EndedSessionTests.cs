@@ -4,10 +4,14 @@ using Coordination.Work;
 
 namespace Coordination.Tests.Testing;
 
-/// <summary>A session that a test ends does end, although its client tries to take it back at once.</summary>
+/// <summary>A session that a test ends does end, whatever its client and its server do meanwhile.</summary>
 public sealed class EndedSessionTests
 {
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(20);
+
+    // Its session outlives every fault of these tests.
+    private static CoordinationClientOptions Patient => new() { SessionTimeout = TimeSpan.FromSeconds(40) };
 
     [Fact]
     public Task In_a_cluster() => Simulation.SweepAsync(TestScale.Cases(20, quick: 10), async simulation =>
@@ -15,6 +19,81 @@ public sealed class EndedSessionTests
         simulation.Cluster();
         await simulation.Spawn("a", static process =>
             ShowThatItEndsAsync(process.Client, process.Transport, process.TimeProvider)).Ended;
+    });
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(1, false)]
+    [InlineData(3, true)]
+    [InlineData(3, false)]
+    public Task When_the_leader_crashes(int replicas, bool before) => Simulation.SweepAsync(5, async simulation =>
+    {
+        SimulatedEnsemble cluster = simulation.Cluster(replicas);
+        await simulation.Spawn("a", async process =>
+        {
+            SessionId session = process.Client.Session.Id;
+
+            if (before)
+                cluster.Process.Crash();
+            process.Transport.ExpireSession();
+            if (!before)
+                cluster.Process.Crash();
+            await process.TimeProvider.DelayAsync(Long);
+
+            Assert.NotEqual(session, process.Client.Session.Id);
+        }, Patient).Ended;
+    });
+
+    [Fact]
+    public Task But_not_once_all_faults_have_ended() => Simulation.RunAsync(1, async simulation =>
+    {
+        SimulatedEnsemble cluster = simulation.Cluster(replicas: 1);
+        await simulation.Spawn("a", async process =>
+        {
+            SessionId session = process.Client.Session.Id;
+            cluster.Process.Crash();
+
+            process.Transport.ExpireSession();
+            simulation.StopFaults();
+            await process.TimeProvider.DelayAsync(Long);
+
+            Assert.Equal((session, true), (process.Client.Session.Id, process.Client.Session.IsValid));
+        }, Patient).Ended;
+    });
+
+    [Fact]
+    public Task Of_each_client_that_is_away() => Simulation.RunAsync(1, async simulation =>
+    {
+        SimulatedEnsemble ensemble = simulation.InMemory();
+        await simulation.Spawn("a", async process =>
+        {
+            await using ICoordinationClient second = await process.ConnectAsync(Patient);
+            process.Transport.Partition();
+            process.Transport.Disconnect();
+            await process.TimeProvider.DelayAsync(Second);
+
+            process.Transport.ExpireSession();
+            await process.TimeProvider.DelayAsync(Second);
+
+            Assert.Equal(0, ensemble.SessionCount);
+            process.Transport.Heal();
+        }, Patient).Ended;
+    });
+
+    [Fact]
+    public Task But_not_one_that_another_process_has_taken_over() => Simulation.RunAsync(1, async simulation =>
+    {
+        simulation.InMemory();
+        SimulatedProcess first = simulation.Spawn("first", static process => process.Client.DetachAsync().AsTask());
+        await first.Ended;
+
+        await simulation.Spawn("heir", async process =>
+        {
+            first.Transport.ExpireSession();
+            await process.TimeProvider.DelayAsync(Long);
+
+            Assert.Equal(first.Client.Session.Id, process.Client.Session.Id);
+        }, new CoordinationClientOptions { Resume = first.Client.Session.Ticket }).Ended;
     });
 
     [Fact]

@@ -171,7 +171,8 @@ public sealed class SimulatedProcess
     /// <summary>
     /// Crashes the process: none of its code runs after this, and its connections break. Idempotent.
     /// <see cref="Simulation.Restart"/> starts it again. What it has written to files is still there. A replica
-    /// starts again by itself, and the seed decides whether its unsynced data is lost.
+    /// starts again by itself, and the seed decides whether its unsynced data is lost. Code that crashes its own
+    /// process runs on to its next wait, but changes no file and sends nothing.
     /// </summary>
     public void Crash()
     {

@@ -182,12 +182,14 @@ internal sealed class SimulatedReplica : ITransport
     /// <summary>Ends its own <see cref="Cuts"/>. A link stays cut if the other replica has cut it too.</summary>
     public void Heal() => EndCuts(static _ => true);
 
-    /// <summary>Ends all faults.</summary>
+    /// <summary>Ends all faults, and a downtime that is part of one.</summary>
     public void StopFaults()
     {
         Heal();
         Disk.Spare();
         _slowUntil = TimeSpan.Zero;
+        if (Process.IsCrashed && _nextStart is not null)
+            RestartAfter(TimeSpan.Zero);
     }
 
     private void EndCuts(Predicate<List<(byte From, byte To)>> isOver)
@@ -212,7 +214,7 @@ internal sealed class SimulatedReplica : ITransport
     {
         if (Process.IsCrashed)
             return;
-        _nextStart = (downtime, losesPower);
+        _nextStart = (_cluster.Simulation.AreFaultsStopped ? TimeSpan.Zero : downtime, losesPower);
         Process.Crash();
     }
 
@@ -332,12 +334,19 @@ internal sealed class SimulatedReplica : ITransport
     private void RestartLater()
     {
         _cluster.Network.Crash(Id, losesPower: Process.HasLostPower || _nextStart is { LosesPower: true });
-        new DelayedWork(_cluster.Simulation.FaultClock, Restart).Start(
-            _nextStart?.Downtime ?? _random.NextTime(TimeSpan.Zero, LongestDowntime));
+        RestartAfter(_nextStart?.Downtime ?? _random.NextTime(TimeSpan.Zero, LongestDowntime));
     }
 
-    private void Restart()
+    private void RestartAfter(TimeSpan downtime)
     {
+        SimulatedProcess crashed = Process;
+        new DelayedWork(_cluster.Simulation.FaultClock, () => Restart(crashed)).Start(downtime);
+    }
+
+    private void Restart(SimulatedProcess crashed)
+    {
+        if (Process != crashed)
+            return; // The end of the faults has started it earlier.
         if (Process.HasLostPower || (_nextStart?.LosesPower ?? _random.Chance(0.5)))
             Disk.CutPower();
         else

@@ -8,13 +8,13 @@ namespace Coordination.Testing;
 internal sealed class ProcessTable
 {
     private readonly Dictionary<string, SimulatedProcess> _processes = new(StringComparer.Ordinal);
-    private int _next;
+    private readonly List<SimulatedProcess> _started = []; // By their numbers, also those that were replaced.
 
     /// <summary>All processes, in the order in which they were started.</summary>
     public IEnumerable<SimulatedProcess> All => _processes.Values.OrderBy(process => process.Number);
 
-    /// <summary>The clients of the ensemble, in the order in which they were spawned.</summary>
-    public SimulatedProcess[] Clients => [.. All.Where(process => process.HasTransport)];
+    /// <summary>All clients that the ensemble has had, in the order in which they were spawned.</summary>
+    public SimulatedProcess[] Clients => [.. _started.Where(process => process.HasTransport)];
 
     /// <summary>The process of the test's own body, which is the first one.</summary>
     public SimulatedProcess Test => _processes.Values.First(process => process.Number == 0);
@@ -38,7 +38,8 @@ internal sealed class ProcessTable
     {
         if (_processes.TryGetValue(name, out SimulatedProcess? other) && !other.IsCrashed)
             throw new ArgumentException($"A living process has the name '{name}'.", nameof(name));
-        SimulatedProcess process = create(_next++);
+        SimulatedProcess process = create(_started.Count);
+        _started.Add(process);
         _processes[name] = process;
         return process;
     }

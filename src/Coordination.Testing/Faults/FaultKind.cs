@@ -70,8 +70,8 @@ public enum FaultKind
     PauseAtAnswer,
 
     /// <summary>
-    /// Before its next call, the code of a client process takes the time of the fault. All other code of the process
-    /// goes on: see <see cref="SimulatedProcess.Work"/>.
+    /// Before its next call of <see cref="SimulatedProcess.Client"/>, the code of a process takes the time of the
+    /// fault. All other code of the process goes on: see <see cref="SimulatedProcess.Work"/>.
     /// </summary>
     SlowCode,
 

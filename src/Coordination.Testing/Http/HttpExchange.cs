@@ -104,6 +104,8 @@ internal sealed class HttpExchange
 
     private void Send()
     {
+        if (Client.IsCrashed)
+            return; // It has crashed itself, and its code runs on to this wait.
         if (_server is not { } server)
             Refuse(SocketError.ConnectionRefused, "no process of the simulation answers for this host");
         else if (FindCut(Client, server.Process) is not null || FindCut(server.Process, Client) is not null)

@@ -41,8 +41,10 @@ internal sealed class UserProcess : Simulator
     /// <inheritdoc cref="SimulatedProcess.IsCrashed" />
     public bool IsCrashed => _process.IsCrashed;
 
-    /// <summary>The files of its machine.</summary>
-    public MachineFiles Files => _process.Files;
+    /// <summary>
+    /// The files of its machine. Code that has crashed its own process runs on to its next wait, and gets a copy.
+    /// </summary>
+    public MachineFiles Files => IsCrashed ? field ??= new MachineFiles(Random, _process.Files) : _process.Files;
 
     /// <summary>The semaphores of the run, which all its processes share.</summary>
     public RunSemaphores Semaphores => _kernel.Semaphores;

@@ -9,6 +9,21 @@ public sealed class MachineFileTests
     private static readonly string Journal = Path.Combine(Folder, "journal.txt");
 
     [Fact]
+    public Task A_process_that_crashes_itself_changes_no_file() => Simulation.RunAsync(1, async simulation =>
+    {
+        SimulatedProcess first = simulation.Spawn("a", process =>
+        {
+            WriteEntry(isOnDisk: true);
+            process.Crash();
+            File.WriteAllText(Journal, "too late");
+            return Task.CompletedTask;
+        });
+        await first.Ended;
+
+        Assert.Equal("entry", await ReadAfterRestartAsync(simulation, first));
+    });
+
+    [Fact]
     public async Task Runs_share_no_files_and_leave_none()
     {
         await Simulation.SweepAsync(seeds: 20, async simulation =>

@@ -212,8 +212,8 @@ public sealed partial class Simulation
 
     /// <summary>
     /// Ends a client's session at the ensemble before the client can know: see
-    /// <see cref="FaultTransport.ExpireSession"/>. For an ordinary expiry, cut the process off for longer than the
-    /// session time-out.
+    /// <see cref="FaultTransport.ExpireSession"/>. This call goes on trying also after <see cref="StopFaults"/>. For an
+    /// ordinary expiry, cut the process off for longer than the session time-out.
     /// </summary>
     public void ExpireSession(ICoordinationClient client)
     {
@@ -237,7 +237,10 @@ public sealed partial class Simulation
         new SchedulePlayer(this).Start(schedule);
     }
 
-    /// <summary>Ends all faults: partitions heal, and messages arrive. From here on everything must recover.</summary>
+    /// <summary>
+    /// Ends all faults: partitions heal, messages arrive, and a replica that a fault keeps down starts. From here on
+    /// everything must recover.
+    /// </summary>
     public void StopFaults()
     {
         _test.Log("sees the faults end");

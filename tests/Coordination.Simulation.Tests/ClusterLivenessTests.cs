@@ -13,10 +13,12 @@ public sealed class ClusterLivenessTests
             SimulatedEnsemble cluster = simulation.Cluster(Faults.None);
             await simulation.RunUntilRecoveredAsync(ClusterLiveness.Bound, () => cluster.TakesWrites);
             SimulatedProcess leader = cluster.Process;
+
+            // The check ends the faults when it begins, and that would cut this downtime short.
+            Task check = ClusterLiveness.RequireAsync(simulation, cluster);
             cluster.Suffer(new ScheduledFault(default, FaultKind.RestartReplica, 0, 2 * ClusterLiveness.Bound));
             Assert.True(cluster.IsComplete);
-
-            await ClusterLiveness.RequireAsync(simulation, cluster);
+            await check;
 
             Assert.DoesNotContain(leader, cluster.Replicas);
         });

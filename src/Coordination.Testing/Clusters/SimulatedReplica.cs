@@ -29,6 +29,7 @@ internal sealed class SimulatedReplica : ITransport
     private bool _autoJoin;
     private RunningReplica? _running;
     private RunningReplica? _stopping; // The last that its owner has ended.
+    private TimeSpan? _downtimeAfterStop; // Null unless a stop is under way and its fault still lasts.
     private TimeSpan _slowUntil;
     private StruckFault? _cut; // Null while the replica is not cut off.
     private (TimeSpan Downtime, bool LosesPower)? _nextStart; // Null if it is drawn.
@@ -120,7 +121,8 @@ internal sealed class SimulatedReplica : ITransport
                 Crash(time, losesPower: kind == FaultKind.CutReplicaPower);
                 break;
             case FaultKind.RestartReplica:
-                Process.Post(() => _ = StopAsync(time)); // If it is paused, it begins afterwards.
+                _downtimeAfterStop ??= time;
+                Process.Post(() => _ = StopAsync()); // If it is paused, it begins afterwards.
                 break;
             default:
                 throw new InvalidOperationException($"{kind} is not a fault of a replica.");
@@ -187,7 +189,7 @@ internal sealed class SimulatedReplica : ITransport
     {
         Heal();
         Disk.Spare();
-        _slowUntil = TimeSpan.Zero;
+        (_slowUntil, _downtimeAfterStop) = (TimeSpan.Zero, null);
         if (Process.IsCrashed && _nextStart is not null)
             RestartAfter(TimeSpan.Zero);
     }
@@ -214,7 +216,7 @@ internal sealed class SimulatedReplica : ITransport
     {
         if (Process.IsCrashed)
             return;
-        _nextStart = (_cluster.Simulation.AreFaultsStopped ? TimeSpan.Zero : downtime, losesPower);
+        _nextStart = (downtime, losesPower);
         Process.Crash();
     }
 
@@ -222,7 +224,7 @@ internal sealed class SimulatedReplica : ITransport
     /// Stops the replica once, as its owner does. If it is killed meanwhile, nothing here continues. Nobody awaits the
     /// task, so an error of the replica's end is reported here.
     /// </summary>
-    private async Task StopAsync(TimeSpan downtime)
+    private async Task StopAsync()
     {
         if (Running is not { } running || running == _stopping)
             return;
@@ -232,7 +234,7 @@ internal sealed class SimulatedReplica : ITransport
         {
             await running.HandOverAsync().ConfigureAwait(false);
             await running.DisposeAsync().ConfigureAwait(false);
-            Crash(downtime, losesPower: false);
+            Crash(_downtimeAfterStop ?? TimeSpan.Zero, losesPower: false);
         }
         catch (Exception failure)
         {
@@ -351,7 +353,7 @@ internal sealed class SimulatedReplica : ITransport
             Disk.CutPower();
         else
             Disk.Kill();
-        _nextStart = null;
+        (_nextStart, _downtimeAfterStop) = (null, null);
         Process = _cluster.Simulation.AddProcess(Process.TakeNextName(), Process);
         Start();
     }

@@ -43,15 +43,19 @@ internal sealed class BusyServer(FaultTransport transport, IConnectionSink sink)
     /// <summary>Whether a ping is under way in the place of this request.</summary>
     public bool IsPinged(int xid) => xid == _pingedXid;
 
-    /// <summary>Notes an answer to a request that was handed over, and returns it as the client is to get it.</summary>
-    public Answer<Response> Take(int xid, in Answer<Response> answer)
+    /// <summary>Returns the answer to a request that was handed over, as the client is to get it.</summary>
+    public Answer<Response> Translate(int xid, in Answer<Response> answer)
     {
         Show(answer.Zxid);
-        bool wasPinged = IsPinged(xid);
-        if (wasPinged)
+        return IsPinged(xid) && answer.Code == ErrorCode.Ok ? Refusal : answer;
+    }
+
+    /// <summary>An answer is on its way to the client, so a refusal can no longer overtake it.</summary>
+    public void OnPassedOn(int xid)
+    {
+        if (IsPinged(xid))
             _pingedXid = null;
         Interlocked.Decrement(ref _unanswered);
-        return wasPinged && answer.Code == ErrorCode.Ok ? Refusal : answer;
     }
 
     /// <summary>Notes the zxid of an answer. A refusal must not show an older one.</summary>

@@ -21,7 +21,7 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
     private ITransportConnection? _far;
     private int _steps;
     private int _unanswered;
-    private SessionId _asked;
+    private SessionTicket _asked;
     private OpenSessions.Session? _session;
     private bool _isConnected;
     private bool _isForeign;
@@ -56,7 +56,7 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
     {
         lock (_lock)
         {
-            if (_transport.IsCut || Server.IsGone
+            if (_transport.IsCut || _transport.IsCrashed || Server.IsGone
                 || _transport.Dice.Strikes(FaultKind.RefuseConnection, Faults.RefuseConnection))
             {
                 _transport.Tell("cannot connect");
@@ -74,7 +74,7 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
     public void Connect(in ConnectRequest request)
     {
         ConnectRequest sent = request;
-        _asked = request.Session;
+        _asked = new SessionTicket(request.Session, request.Password);
         _transport.Tell("connects", request.Session.ToString());
         SendToFar(() => _far!.Connect(sent)); // Not null: it was opened by the message before.
     }
@@ -127,7 +127,7 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
         if (request is AuthRequest identity)
             _session?.Credentials.Enqueue(identity);
         if (request is CloseSessionRequest && _session is not null)
-            _transport.Sessions.Remove(_session.Ticket.Id);
+            _transport.Sessions.Remove(_session.Ticket);
         SendToFar(() => _busy.Hand(_far!, sentHeader, sent)); // Not null: it was opened by an earlier message.
     }
 
@@ -191,7 +191,7 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
 
     void IConnectionSink.OnAnswer(int xid, in Answer<Response> answer)
     {
-        Answer<Response> received = _busy.Take(xid, answer);
+        Answer<Response> received = _busy.Translate(xid, answer);
         SendToNear(() =>
         {
             bool isPing;
@@ -207,6 +207,7 @@ internal sealed class FaultConnection : ITransportConnection, IConnectionSink
             if (!isPing)
                 _transport.OnAnswered();
         });
+        _busy.OnPassedOn(xid);
     }
 
     void IConnectionSink.OnReceipt(int xid)

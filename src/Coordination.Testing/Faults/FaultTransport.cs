@@ -15,7 +15,7 @@ namespace Coordination.Testing;
 public sealed class FaultTransport : ITransport
 {
     // Outside of a simulation nothing tells when the test is over.
-    private const int MostEndingAttempts = 60;
+    private static readonly TimeSpan LongestEnding = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();
     private readonly SimulatedProcess? _process;
@@ -87,6 +87,9 @@ public sealed class FaultTransport : ITransport
     /// <summary>Decides which messages and calls suffer a fault.</summary>
     internal FaultDice Dice { get; }
 
+    /// <summary>Whether the client's process has crashed. Its code may still run on to its next wait.</summary>
+    internal bool IsCrashed => _process is { IsCrashed: true };
+
     /// <summary>The sessions that can be ended.</summary>
     internal OpenSessions Sessions { get; }
 
@@ -133,8 +136,8 @@ public sealed class FaultTransport : ITransport
     /// <summary>
     /// Ends the session of each client of this transport, connected or not: a second connection takes the session over
     /// by its ticket and closes it. This works with every transport. The client learns of it when it is disconnected.
-    /// Before the first session the call does nothing. If an attempt fails, another follows every second: in a
-    /// simulation until <see cref="Simulation.StopFaults"/>, and elsewhere for a minute.
+    /// Before the first session the call does nothing. Attempts are repeated until one succeeds, or until the faults
+    /// end by <see cref="Simulation.StopFaults"/>. Outside of a simulation they end after about a minute.
     /// </summary>
     /// <remarks>
     /// The session ends before the client's <see cref="ICoordinationSession.ValidUntil"/>, unlike one that expires
@@ -213,7 +216,7 @@ public sealed class FaultTransport : ITransport
             return new SessionEnding(_servers[0], session.Ticket, Near)
             {
                 Credentials = session.Credentials,
-                GoesOn = static attempts => attempts < MostEndingAttempts,
+                GoesOn = static waited => waited < LongestEnding,
             };
         }
 

@@ -18,17 +18,18 @@ internal sealed class OpenSessions
         var session = new Session(owner, ticket);
         lock (_lock)
         {
-            Remove(ticket.Id);
+            Remove(ticket);
             _sessions.Add(session);
         }
 
         return session;
     }
 
-    public void Remove(SessionId id)
+    /// <summary>A session has ended. It takes the ticket, as a wrong password gets the same answer.</summary>
+    public void Remove(SessionTicket ticket)
     {
         lock (_lock)
-            _sessions.RemoveAll(session => session.Ticket.Id == id);
+            _sessions.RemoveAll(session => session.Ticket == ticket);
     }
 
     public Session[] Of(FaultTransport owner)

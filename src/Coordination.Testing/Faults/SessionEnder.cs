@@ -10,6 +10,7 @@ internal sealed class SessionEnder(ITransport transport, SessionTicket ticket, I
 {
     private const int TimeoutMs = 10_000;
 
+    private readonly Lock _lock = new(); // The connection takes one call at a time.
     private ITransportConnection? _connection;
     private int? _closingXid;
     private volatile bool _isDone;
@@ -23,18 +24,25 @@ internal sealed class SessionEnder(ITransport transport, SessionTicket ticket, I
 
     public void Start()
     {
-        _connection = transport.Open(this);
-        _connection.Connect(
-            new ConnectRequest(ticket.Id, ticket.Password, TimeoutMs, Zxid.None, AcceptsReadOnly: false));
+        lock (_lock)
+        {
+            if (_isOver)
+                return;
+            _connection = transport.Open(this);
+            _connection.Connect(
+                new ConnectRequest(ticket.Id, ticket.Password, TimeoutMs, Zxid.None, AcceptsReadOnly: false));
+        }
     }
 
     public void Stop()
     {
-        _isOver = true;
-        _connection?.Dispose();
+        lock (_lock)
+        {
+            _isOver = true;
+            _connection?.Dispose();
+        }
     }
 
-    // The xids are above all that the session has used, so no request counts as a retry.
     public void OnConnected(in ConnectResponse answer)
     {
         if (answer.IsExpired)
@@ -44,11 +52,11 @@ internal sealed class SessionEnder(ITransport transport, SessionTicket ticket, I
             return;
         }
 
-        int xid = answer.LastXid;
-        foreach (AuthRequest identity in credentials)
-            _connection?.Send(new RequestHeader(xid = Xids.After(xid), answer.LastXid), identity);
-        _closingXid = Xids.After(xid);
-        _connection?.Send(new RequestHeader(_closingXid.Value, answer.LastXid), new CloseSessionRequest());
+        lock (_lock)
+        {
+            if (!_isOver)
+                SendClose(_connection!, answer.LastXid); // Not null: it has answered.
+        }
     }
 
     public void OnAnswer(int xid, in Answer<Response> answer)
@@ -64,4 +72,18 @@ internal sealed class SessionEnder(ITransport transport, SessionTicket ticket, I
     }
 
     public void OnClosed(CloseReason why) => Stop();
+
+    // The xids are above all that the session has used, so no request counts as a retry.
+    private void SendClose(ITransportConnection connection, int lastXid)
+    {
+        int xid = Xids.After(lastXid);
+        foreach (AuthRequest identity in credentials)
+        {
+            connection.Send(new RequestHeader(xid, lastXid), identity);
+            xid = Xids.After(xid);
+        }
+
+        _closingXid = xid;
+        connection.Send(new RequestHeader(xid, lastXid), new CloseSessionRequest());
+    }
 }

@@ -4,23 +4,25 @@ using Coordination.Work;
 namespace Coordination.Testing;
 
 /// <summary>
-/// Tries every second to end a session, until a server confirms it. An attempt fails if its server is down or has no
-/// leader, or if the client takes its session back before it is closed.
+/// Tries to end a session until a server confirms it. An attempt fails if its server is down or has no leader, or if
+/// the client takes its session back before it is closed.
 /// </summary>
 /// <param name="findServer">Returns the server for the next attempt.</param>
 /// <param name="ticket">The session.</param>
 /// <param name="clock">Times the attempts.</param>
 internal sealed class SessionEnding(Func<ServerEnd> findServer, SessionTicket ticket, TimeProvider clock)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ShortestPause = TimeSpan.FromSeconds(1);
 
     private readonly List<(ServerEnd Server, SessionEnder Ender)> _attempts = [];
+    private TimeSpan _pause = ShortestPause;
+    private TimeSpan _waited;
 
     /// <summary>The identities of the client. Apache ZooKeeper may require them even to close a session.</summary>
     public IEnumerable<AuthRequest> Credentials { get; init; } = [];
 
-    /// <summary>Whether to try again after so many attempts.</summary>
-    public Predicate<int> GoesOn { get; init; } = static _ => true;
+    /// <summary>Whether to try again after so much time.</summary>
+    public Predicate<TimeSpan> GoesOn { get; init; } = static _ => true;
 
     public void Start()
     {
@@ -28,18 +30,25 @@ internal sealed class SessionEnding(Func<ServerEnd> findServer, SessionTicket ti
         var ender = new SessionEnder(server.Transport, ticket, Credentials);
         _attempts.Add((server, ender));
         WorkScheduler.For(server.TimeProvider).Post(ender.Start);
-        new DelayedWork(clock, Look).Start(Pause);
+        new DelayedWork(clock, Look).Start(_pause);
     }
 
-    // Earlier attempts stay open until the end, as their server may only be slow.
     private void Look()
     {
-        if (!_attempts.Exists(static attempt => attempt.Ender.IsDone) && GoesOn(_attempts.Count))
+        _waited += _pause;
+        if (_attempts.Exists(static attempt => attempt.Ender.IsDone) || !GoesOn(_waited))
         {
-            Start();
+            StopAll();
             return;
         }
 
+        // Each attempt takes the session from the one before. So on a slow server the next one needs more time.
+        _pause = _attempts[^1] is { Server.IsGone: false, Ender.IsOver: false } ? 2 * _pause : ShortestPause;
+        Start();
+    }
+
+    private void StopAll()
+    {
         foreach ((ServerEnd server, SessionEnder ender) in _attempts.Where(static attempt => !attempt.Ender.IsOver))
             WorkScheduler.For(server.TimeProvider).Post(ender.Stop);
     }

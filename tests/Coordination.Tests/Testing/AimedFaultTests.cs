@@ -69,6 +69,21 @@ public sealed class AimedFaultTests
     });
 
     [Fact]
+    public Task A_process_that_crashes_itself_opens_no_session() => Simulation.RunAsync(1, async simulation =>
+    {
+        SimulatedEnsemble ensemble = simulation.InMemory();
+
+        simulation.Spawn("a", static async process =>
+        {
+            process.Crash();
+            await using ICoordinationClient second = await process.ConnectAsync();
+        });
+        await simulation.TimeProvider.DelayAsync(Second);
+
+        Assert.Equal(1, ensemble.SessionCount);
+    });
+
+    [Fact]
     public Task A_last_step_holds_for_a_connection_that_is_open() => Simulation.RunAsync(1, async simulation =>
     {
         simulation.InMemory();

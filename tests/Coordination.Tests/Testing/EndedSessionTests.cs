@@ -1,4 +1,5 @@
 using Coordination.Testing;
+using Coordination.Testing.Contracts;
 using Coordination.Transports.InMemory;
 using Coordination.Work;
 
@@ -42,6 +43,37 @@ public sealed class EndedSessionTests
 
             Assert.NotEqual(session, process.Client.Session.Id);
         }, Patient).Ended;
+    });
+
+    [Fact]
+    public Task Behind_a_link_that_needs_seconds_for_each_step() => Simulation.RunAsync(1, async simulation =>
+    {
+        TimeProvider clock = simulation.TimeProvider;
+        SimulatedEnsemble ensemble = simulation.InMemory();
+        var network = new FaultTransport(ensemble.Transport, Faults.None, simulation.Seed, clock);
+        var transport = new FaultTransport(network, Faults.None, simulation.Seed, clock);
+        await using var connection = new BareConnection(clock);
+        await connection.ConnectAsync(transport, default, 2 * Long, Zxid.None);
+        network.Faults = new Faults { MinLatency = Second, MaxLatency = Second };
+
+        transport.ExpireSession();
+        await clock.DelayAsync(Long);
+
+        Assert.Equal(0, ensemble.SessionCount);
+    });
+
+    [Fact]
+    public Task After_another_client_has_asked_for_it_with_a_wrong_password() => Simulation.RunAsync(1, simulation =>
+    {
+        simulation.InMemory();
+        return simulation.Spawn("a", static async process =>
+        {
+            SessionTicket wrong = process.Client.Session.Ticket with { Password = default };
+            await using ICoordinationClient other =
+                await process.ConnectAsync(new CoordinationClientOptions { Resume = wrong });
+
+            await ShowThatItEndsAsync(process.Client, process.Transport, process.TimeProvider);
+        }).Ended;
     });
 
     [Fact]

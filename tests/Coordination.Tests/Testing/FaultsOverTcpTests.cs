@@ -10,8 +10,6 @@ namespace Coordination.Tests.Testing;
 /// <summary>The fault transport alone, on real threads, in front of a server.</summary>
 public sealed class FaultsOverTcpTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
-
     [Fact]
     public async Task Sessions_are_ended_although_one_of_two_servers_is_down()
     {
@@ -19,7 +17,7 @@ public sealed class FaultsOverTcpTests
         var servers = ConnectionString.Parse($"{world.Server.EndPoint},127.0.0.1:{FreePorts.Draw(1)[0]}");
         FaultTransport transport = Wrap(new TcpTransport(servers));
 
-        // Connections take the servers in turn, and each client begins with one more.
+        // Connections take the servers in turn, so an attempt meets the one that is down.
         for (int i = 0; i < 2; i++)
         {
             await using CoordinationClient client = await CoordinationClient.ConnectAsync(transport);
@@ -28,7 +26,7 @@ public sealed class FaultsOverTcpTests
 
             transport.ExpireSession();
 
-            await lost.Task.WaitAsync(Patience, TimeProvider.System, TestContext.Current.CancellationToken);
+            await lost.Task.WaitAsync(TestContext.Current.CancellationToken);
         }
     }
 
@@ -38,7 +36,7 @@ public sealed class FaultsOverTcpTests
         await using TcpWorld world = TcpWorld.Start();
         FaultTransport transport = Wrap(world.Transport());
         await using var connection = new BareConnection(CoordinationTime.Default);
-        await connection.ConnectAsync(transport, default, Patience, Zxid.None);
+        await connection.ConnectAsync(transport, default, TimeSpan.FromSeconds(40), Zxid.None);
 
         transport.Faults = new Faults { Throttle = 1 };
         ErrorCode refused = (await connection.SendAsync(new ExistsRequest(ZPath.Root))).Code;

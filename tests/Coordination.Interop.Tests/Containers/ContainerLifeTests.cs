@@ -18,10 +18,6 @@ public sealed class ContainerLifeTests(SharedHost host)
         Assert.Equal("lab", added.Instance.GetProperty("service").GetString());
         Assert.Equal((await lab.Engine.Client.InspectAsync(id))?.StartedAt, added.StartedAt);
 
-        await lab.Engine.DoAsync(id, "pause");
-        Assert.Equal("update paused", (await lab.NextOfAsync(id)).Text);
-        await lab.Engine.DoAsync(id, "unpause");
-        Assert.Equal("update running ready", (await lab.NextOfAsync(id)).Text);
         await lab.Engine.DoAsync(id, "rename?name=other");
         Assert.Equal("other", (await lab.NextOfAsync(id)).Name);
         await lab.Engine.Client.KillAsync(id, "SIGTERM"); // It does not listen.
@@ -37,6 +33,23 @@ public sealed class ContainerLifeTests(SharedHost host)
         await lab.Engine.Client.KillAsync(id);
         Assert.Equal("remove", (await lab.NextOfAsync(id)).Text);
         await lab.Engine.Client.RemoveAsync(id, force: true);
+    }
+
+    // If containerd reports the pause only after its end, Docker tells of both again. So no step may follow these.
+    [Fact]
+    public async Task A_container_is_not_ready_while_it_is_paused()
+    {
+        AgentLab lab = await host.GetAsync();
+        string id = await lab.Engine.RunAsync(TestImage.SpecOf("paused") with { Command = ["sleep", "1000000"] });
+        Assert.Equal("add running ready", (await lab.NextOfAsync(id)).Text);
+
+        await lab.Engine.DoAsync(id, "pause");
+        Assert.Equal("update paused", (await lab.NextOfAsync(id)).Text);
+        await lab.Engine.DoAsync(id, "unpause");
+        Assert.Equal("update running ready", (await lab.NextOfAsync(id)).Text);
+
+        await lab.Engine.Client.RemoveAsync(id, force: true);
+        await lab.WaitForRemovalAsync(id);
     }
 
     [Fact]

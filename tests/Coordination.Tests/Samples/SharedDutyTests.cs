@@ -12,7 +12,8 @@ public sealed class SharedDutyTests
         Assert.Contains("A process that does not ask is not.", run.Output);
         // If the first process hears of its grant after the second one has had its turn, only the tokens tell.
         Assert.Matches("Two hold 'duty' at a time|The fencing token of 'duty' did not grow", run.Output);
-        Assert.DoesNotContain("FaultKind.Crash", run.Output);
+        // A crash alone breaks nothing. It may stand beside the cause, above all in the schedule that is not shrunk.
+        Assert.Matches(@"simulation\.Play\(new FaultSchedule\(\[[^\]]*FaultKind\.(?!Crash,)", run.Output);
         Assert.Matches(@"new FaultSchedule\(\[new\(TimeSpan\.FromMilliseconds\(\d+\), FaultKind\.\w+, \d,", run.Output);
     }
 }

@@ -30,10 +30,9 @@ internal sealed class ClusterHost : IAsyncDisposable
     }
 
     public static async Task<ClusterHost> StartAsync(
-        ITransport transport, string name, IContainerEngine engine, TimeSpan sessionTimeout)
+        ITransport transport, string name, IContainerEngine engine, CoordinationClientOptions options)
     {
-        CoordinationClient client = await CoordinationClient.ConnectAsync(
-            transport, new CoordinationClientOptions { SessionTimeout = sessionTimeout });
+        CoordinationClient client = await CoordinationClient.ConnectAsync(transport, options);
         ResourcePool pool = client.ResourcePool(ClusterPaths.Pool);
         PoolHost offer = await pool.OfferAsync(new HostOffer { Name = name, Capacity = Capacity });
         var registration = new ContainerRegistrationOptions

@@ -12,7 +12,9 @@ using Coordination.Recipes.Containers.Instances;
 using Coordination.Recipes.Naming;
 using Coordination.Recipes.VirtualIp.Balancing;
 using Coordination.Recipes.VirtualIp.Tracking;
+using Coordination.Samples.Server;
 using Coordination.Transports.InMemory;
+using Microsoft.Extensions.Logging;
 using MiniCluster;
 
 if (Settings.TryParse(args) is not { } settings)
@@ -21,8 +23,11 @@ if (Settings.TryParse(args) is not { } settings)
     return 2;
 }
 
+// A real engine can fail, and then the hosts try again and again. Their warnings tell why the story does not go on.
+using ILoggerFactory logs = StandardErrorLogs.Create(settings.HasRealEngines ? LogLevel.Warning : LogLevel.None);
 await using InMemoryEnsemble ensemble = InMemoryEnsemble.Start();
-await using CoordinationClient client = await CoordinationClient.ConnectAsync(ensemble.Transport);
+await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+    ensemble.Transport, new CoordinationClientOptions { LoggerFactory = logs });
 IContainerEngine[] engines = settings.Connect();
 string[] names = [.. engines.Select(static (_, index) => $"host-{index + 1}")];
 var cluster = new Operator(client);
@@ -86,8 +91,12 @@ return 0;
 
 async Task<ClusterHost> StartAsync(int index, int sessionSeconds)
 {
-    ClusterHost host = await ClusterHost.StartAsync(
-        ensemble.Transport, names[index], engines[index], TimeSpan.FromSeconds(sessionSeconds));
+    var options = new CoordinationClientOptions
+    {
+        SessionTimeout = TimeSpan.FromSeconds(sessionSeconds),
+        LoggerFactory = logs,
+    };
+    ClusterHost host = await ClusterHost.StartAsync(ensemble.Transport, names[index], engines[index], options);
     if (settings.VirtualIp is not null)
         host.StandForAddress(settings.VirtualIp, settings.Interfaces[index]);
     return host;

@@ -32,12 +32,14 @@ internal sealed record Settings
     /// <summary>Where the load balancer listens: on a free port of the virtual IP, or else of this machine.</summary>
     public IPEndPoint Balancer { get; private init; } = new(IPAddress.Loopback, 0);
 
+    public bool HasRealEngines => Engines.Length > 0;
+
     private string[] Engines { get; init; } = [];
 
-    private int HostCount => Engines.Length > 0 ? Engines.Length : LeastHosts;
+    private int HostCount => HasRealEngines ? Engines.Length : LeastHosts;
 
     /// <summary>Whether each option has the others that it needs.</summary>
-    private bool IsComplete => (Engines.Length == 0 || Registry != NoRegistry)
+    private bool IsComplete => (!HasRealEngines || Registry != NoRegistry)
         && Interfaces.Length == (VirtualIp is null ? 0 : HostCount);
 
     /// <summary>Returns null if the command line is wrong.</summary>
@@ -53,7 +55,7 @@ internal sealed record Settings
     /// </summary>
     public IContainerEngine[] Connect()
     {
-        if (Engines.Length > 0)
+        if (HasRealEngines)
             return [.. Engines.Select(static address => new DockerEngine(new() { Endpoint = new Uri(address) }))];
         var registry = new ConcurrentDictionary<string, string>();
         return [.. Enumerable.Range(0, LeastHosts).Select(_ => new LocalEngine(registry))];

@@ -35,6 +35,9 @@ internal sealed class EngineProcess : IAsyncDisposable
 
     public DockerEngine Client { get; }
 
+    /// <summary>The last lines of its log.</summary>
+    public string LogTail => string.Join('\n', File.ReadLines(LogPath).TakeLast(10));
+
     private string SocketPath => Path.Combine(_folder.FullName, "socket");
 
     private string LogPath => Path.Combine(_folder.FullName, "log");
@@ -173,7 +176,11 @@ internal sealed class EngineProcess : IAsyncDisposable
     {
         IReadOnlyList<ContainerSummary> left =
             await Client.ListAsync(new ContainerFilter { IncludesStopped = true });
-        await Task.WhenAll(left.Select(one => Client.RemoveAsync(one.Id, force: true).AsTask()));
+
+        // Each request has a time limit, so they do not all wait in the engine.
+        await Parallel.ForEachAsync(
+            left, new ParallelOptions { MaxDegreeOfParallelism = 8 },
+            async (one, token) => await Client.RemoveAsync(one.Id, force: true, token));
     }
 
     /// <summary>The engine leaves mounts behind if it was killed.</summary>

@@ -8,6 +8,8 @@ namespace Coordination.Interop.Tests.Containers;
 /// <summary><c>samples/MiniCluster</c> does on real engines what it does on those inside its own process.</summary>
 public sealed class MiniClusterTests
 {
+    private const string AllAnswer = "Behind the balancer: web-1, web-2, web-3, web-4, web-5.";
+
     private static readonly int[] Hosts = [1, 2, 3];
 
     [Fact]
@@ -21,16 +23,8 @@ public sealed class MiniClusterTests
             foreach (int host in Hosts)
                 engines.Add(await StartAsync(host));
 
-            SampleRun run = await SampleRun.OfAsync(
-                "MiniCluster", TestContext.Current.CancellationToken,
-                "--engines", string.Join(',', engines.Select(static engine => engine.Address)),
-                "--registry", registry.Address);
+            await PlayAsync(engines, registry);
 
-            Assert.Equal((0, ""), (run.ExitCode, run.Errors));
-            Assert.Contains("5 containers run: 3 on host-1, 2 on host-2.", run.Lines);
-            Assert.Contains("5 containers run: 3 on host-2, 2 on host-3.", run.Lines);
-            Assert.Equal(2, run.Lines.Count(
-                static line => line == "Behind the balancer: web-1, web-2, web-3, web-4, web-5."));
             foreach (EngineProcess engine in engines)
                 Assert.Empty(await engine.Client.ListAsync(new ContainerFilter { IncludesStopped = true }));
         }
@@ -61,8 +55,34 @@ public sealed class MiniClusterTests
         await cluster.WaitForAsync("host-1 owns 10.99.0.100/24.");
         string moved = await cluster.WaitForAsync(" owns 10.99.0.100/24, and the balancer is at 10.99.0.100:");
         Assert.DoesNotContain("host-1", moved, StringComparison.Ordinal);
-        await cluster.WaitForAsync("Behind the balancer: web-1, web-2, web-3, web-4, web-5.");
+        await cluster.WaitForAsync(AllAnswer);
         await cluster.WaitForAsync("The service is removed, and its containers are gone.");
+    }
+
+    private static async Task PlayAsync(List<EngineProcess> engines, RegistryProcess registry)
+    {
+        await using var cluster = new LabProcess(SampleRun.StartBy(
+            "sh", ["-c", "exec \"$0\" \"$@\" 2>&1"], "MiniCluster",
+            "--engines", string.Join(',', engines.Select(static engine => engine.Address)),
+            "--registry", registry.Address))
+        {
+            Patience = TimeSpan.FromMinutes(3),
+        };
+        try
+        {
+            await cluster.WaitForAsync("5 containers run: 3 on host-1, 2 on host-2.");
+            await cluster.WaitForAsync(AllAnswer);
+            await cluster.WaitForAsync("5 containers run: 3 on host-2, 2 on host-3.");
+            await cluster.WaitForAsync(AllAnswer);
+            await cluster.WaitForAsync("The service is removed, and its containers are gone.");
+        }
+        catch (TimeoutException silence)
+        {
+            IEnumerable<string> logs = engines.Select(static engine => $"{engine.Address}:\n{engine.LogTail}");
+            Assert.Fail($"{silence.Message}\n{string.Join('\n', logs)}");
+        }
+
+        Assert.Equal(0, await cluster.WaitForExitAsync());
     }
 
     /// <summary>Starts the engine of a host. Its containers have a network, and its ports an address of their own.

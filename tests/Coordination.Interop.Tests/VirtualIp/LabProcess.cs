@@ -7,9 +7,10 @@ namespace Coordination.Interop.Tests.VirtualIp;
 /// <summary>A process on a host of the <see cref="Lab"/>, which tells by lines what it does.</summary>
 internal sealed class LabProcess(Process process) : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
-
     private readonly StringBuilder _read = new();
+
+    /// <summary>The longest wait for a line, or for its end.</summary>
+    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Reads the next line.</summary>
     public async Task<string> ReadAsync()
@@ -67,14 +68,28 @@ internal sealed class LabProcess(Process process) : IAsyncDisposable
     /// <summary>Lets it go on after a freeze.</summary>
     public Task ThawAsync() => SignalAsync("CONT");
 
-    /// <summary>Returns the next line of its standard error.</summary>
-    public Task<string?> ReadErrorAsync() =>
-        process.StandardError.ReadLineAsync().WaitAsync(Patience, TimeProvider.System);
+    /// <summary>Reads its standard error until an event of the log comes. Returns false if it ends before.</summary>
+    public async Task<bool> WarnsAsync(int eventId)
+    {
+        while (await process.StandardError.ReadLineAsync().WaitAsync(Patience, TimeProvider.System) is { } line)
+        {
+            if (line.Contains($"[{eventId}]", StringComparison.Ordinal))
+                return true;
+        }
+
+        return false;
+    }
 
     /// <summary>Asks it to end, and returns its exit code.</summary>
     public async Task<int> EndAsync(string signal = "TERM")
     {
         await SignalAsync(signal);
+        return await WaitForExitAsync();
+    }
+
+    /// <summary>Returns its exit code.</summary>
+    public async Task<int> WaitForExitAsync()
+    {
         await process.WaitForExitAsync().WaitAsync(Patience, TimeProvider.System);
         return process.ExitCode;
     }

@@ -59,7 +59,7 @@ public sealed class LinuxHostTests
 
         await using LabProcess other = lab.StartOurs(2, [.. ArgumentsFor("255", "1000"), "--version", "2"]);
 
-        Assert.Contains("[8101]", await ours.ReadErrorAsync(), StringComparison.Ordinal);
+        Assert.True(await ours.WarnsAsync(8101));
     }
 
     [Theory]
@@ -73,14 +73,14 @@ public sealed class LinuxHostTests
 
         await ours.EndAsync();
 
-        Assert.Equal(isWarnedOf, (await ours.ReadErrorAsync() ?? "").Contains("[8054]", StringComparison.Ordinal));
+        Assert.Equal(isWarnedOf, await ours.WarnsAsync(8054));
     }
 
     [Fact]
     public async Task An_address_that_a_killed_process_has_left_is_not_taken_for_one_of_the_host()
     {
         await using Lab lab = await Lab.CreateAsync();
-        await using LabProcess killed = lab.StartOurs(1, ArgumentsFor("255"));
+        await using LabProcess killed = lab.StartOurs(1, ArgumentsFor("255", intervalMs: "10000"));
         await killed.WaitForAsync(StateLines.OursOwns);
         await killed.KillAsync();
         Assert.True(await lab.HasAsync(1, VirtualAddress));
@@ -271,14 +271,15 @@ public sealed class LinuxHostTests
     [Fact]
     public async Task Unicast_peers_with_global_IPv6_addresses_hear_each_other()
     {
-        string[] common = ["--vrid", "51", "--advert-ms", "100", "--vip", "fd00::100/64"];
+        // An owner that is three intervals late steps back by itself, and then names no other host.
+        string[] common = ["--vrid", "51", "--advert-ms", "2000", "--vip", "fd00::100/64", "--state", "master"];
         await using Lab lab = await Lab.CreateAsync();
         foreach (int host in lab.Hosts)
             await lab.ConfigureAsync(host, $"address add fd00::{host}/64 dev {Lab.Interface} nodad");
         await using LabProcess lesser = lab.StartOurs(1, [.. common, "--priority", "100", "--unicast-peer", "fd00::2"]);
         await lesser.WaitForAsync(StateLines.OursOwns);
 
-        await using LabProcess better = lab.StartOurs(2, [.. common, "--priority", "150", "--unicast-peer", "fd00::1"]);
+        await using LabProcess better = lab.StartOurs(2, [.. common, "--priority", "255", "--unicast-peer", "fd00::1"]);
 
         Assert.Contains(StateLines.OursListens, await lesser.WaitForAsync("\"fd00::2\""), StringComparison.Ordinal);
     }

@@ -9,7 +9,8 @@ internal static class Help
 
         These need --connect SERVERS and --root PATH, and can have --session-ms N:
         agent                  registers the containers of an engine: --engine unix://SOCKET --host NAME [--host-ip IP]
-                               [--expose labelled|all] [--engine-grace-ms N] [--resync-ms N] [--state FILE]
+                               [--expose labelled|all] [--engine-timeout-ms N] [--engine-grace-ms N] [--resync-ms N]
+                               [--state FILE]
         instances              prints the registered containers: [--follow]
         pool host              offers a host: --name NAME --cpu MILLIS --mem MIB --disk MIB --net MBIT [--state FILE]
         pool tenant            creates or replaces a tenant: --name NAME --weight W [--quota cpu=4000,mem=8192]

@@ -8,7 +8,9 @@ namespace Coordination.Samples.ContainerAgent.Commands;
 internal sealed class AgentCommand : ClientCommand
 {
     private const int DefaultMs = 30_000;
-    private const int LeastResyncMs = 100;
+    private const int DefaultTimeoutMs = 3_000;
+    private const int LeastMs = 100;
+    private const int MostTimeoutMs = 10 * 60 * 1_000;
     private const int MostResyncMs = 24 * 60 * 60 * 1_000;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
@@ -29,8 +31,10 @@ internal sealed class AgentCommand : ClientCommand
             Exposure = arguments.TakeChoice("--expose", "all", "labelled", "all") == "all"
                 ? ContainerExposure.All : ContainerExposure.Labelled,
             EngineGrace = TimeSpan.FromMilliseconds(arguments.TakeNumber("--engine-grace-ms", DefaultMs)),
+            EngineTimeout = TimeSpan.FromMilliseconds(
+                arguments.TakeNumber("--engine-timeout-ms", DefaultTimeoutMs, LeastMs, MostTimeoutMs)),
             ResyncInterval = TimeSpan.FromMilliseconds(
-                arguments.TakeNumber("--resync-ms", DefaultMs, LeastResyncMs, MostResyncMs)),
+                arguments.TakeNumber("--resync-ms", DefaultMs, LeastMs, MostResyncMs)),
         };
     }
 

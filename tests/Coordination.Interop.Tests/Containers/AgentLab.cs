@@ -14,17 +14,20 @@ internal sealed class AgentLab : IAsyncDisposable
     public const string Host = "h1";
 
     private const int UsualGraceMs = 60_000;
+    private const int PatientTimeoutMs = 60_000; // An engine on a busy machine must not count as frozen.
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("coordination-agent-");
     private readonly OurServer _server = OurServer.Start();
     private readonly int _graceMs;
+    private readonly int _timeoutMs;
     private AgentProcess? _agent;
     private AgentProcess? _view;
 
-    private AgentLab(EngineProcess engine, int graceMs)
+    private AgentLab(EngineProcess engine, int graceMs, int timeoutMs)
     {
         Engine = engine;
         _graceMs = graceMs;
+        _timeoutMs = timeoutMs;
     }
 
     public EngineProcess Engine { get; }
@@ -39,10 +42,12 @@ internal sealed class AgentLab : IAsyncDisposable
 
     /// <summary>Starts all of it, or skips the test if there is no engine.</summary>
     /// <param name="graceMs">How long containers of a lost engine stay.</param>
+    /// <param name="timeoutMs">The time without an answer after which the engine counts as lost.</param>
     /// <param name="options">Further arguments of <c>dockerd</c>.</param>
-    public static async Task<AgentLab> StartAsync(int graceMs = UsualGraceMs, params string[] options)
+    public static async Task<AgentLab> StartAsync(
+        int graceMs = UsualGraceMs, int timeoutMs = PatientTimeoutMs, params string[] options)
     {
-        var lab = new AgentLab(await EngineProcess.StartAsync(options), graceMs);
+        var lab = new AgentLab(await EngineProcess.StartAsync(options), graceMs, timeoutMs);
         try
         {
             await TestImage.BuildAsync(lab.Engine.Client);
@@ -61,12 +66,13 @@ internal sealed class AgentLab : IAsyncDisposable
     /// <summary>The same for a test that takes several seconds. At a smaller scale such a test is skipped.</summary>
     /// <param name="scale">The scale from which the test runs.</param>
     /// <param name="graceMs">How long containers of a lost engine stay.</param>
+    /// <param name="timeoutMs">The time without an answer after which the engine counts as lost.</param>
     /// <param name="options">Further arguments of <c>dockerd</c>.</param>
     public static Task<AgentLab> StartForSlowTestAsync(
-        int scale = 2, int graceMs = UsualGraceMs, params string[] options)
+        int scale = 2, int graceMs = UsualGraceMs, int timeoutMs = PatientTimeoutMs, params string[] options)
     {
         TestScale.SkipIfQuick(scale);
-        return StartAsync(graceMs, options);
+        return StartAsync(graceMs, timeoutMs, options);
     }
 
     /// <summary>Starts an agent, and waits until it has registered all containers of its engine.</summary>
@@ -75,7 +81,7 @@ internal sealed class AgentLab : IAsyncDisposable
         [
             "agent", .. Place, "--engine", engine.Address, "--host", host, "--host-ip", "127.0.0.1",
             "--session-ms", "30000", "--engine-grace-ms", $"{_graceMs}", "--resync-ms", "30000", "--expose", "all",
-            .. more,
+            "--engine-timeout-ms", $"{_timeoutMs}", .. more,
         ]);
 
     /// <summary>Kills the agent, and starts another one.</summary>

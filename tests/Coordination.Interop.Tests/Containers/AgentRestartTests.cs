@@ -22,8 +22,8 @@ public sealed class AgentRestartTests(SharedHost host)
         while (seen[^1].Id != later);
         Assert.DoesNotContain(seen, change => change.Id == kept);
         await lab.Engine.Client.RemoveAsync(kept, force: true);
-        await lab.Engine.Client.RemoveAsync(later, force: true);
         await lab.WaitForRemovalAsync(kept);
+        await lab.Engine.Client.RemoveAsync(later, force: true);
         await lab.WaitForRemovalAsync(later);
     }
 }

@@ -17,6 +17,7 @@ public sealed class ChurnTests
         await using AgentLab lab = await AgentLab.StartForSlowTestAsync(scale: 3);
 
         await Task.WhenAll(Enumerable.Range(0, WorkerCount).Select(worker => ChangeAsync(lab.Engine, worker)));
+        await lab.Engine.RunAsync(TestImage.SpecOf("last")); // The same list may have shown before a restart.
         string[] listed =
         [
             .. (await lab.Engine.Client.ListAsync()).Select(one => $"{one.Id} {one.Name} {StateOf(one)}")

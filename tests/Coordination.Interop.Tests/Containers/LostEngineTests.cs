@@ -37,7 +37,7 @@ public sealed class LostEngineTests
     [Fact]
     public async Task Containers_of_a_frozen_engine_are_shown_as_unknown_until_it_goes_on()
     {
-        await using AgentLab lab = await AgentLab.StartForSlowTestAsync();
+        await using AgentLab lab = await AgentLab.StartForSlowTestAsync(timeoutMs: 10_000);
         string id = await lab.Engine.RunAsync(TestImage.SpecOf("frozen"));
         Assert.Equal("add running ready", (await lab.NextOfAsync(id)).Text);
 

@@ -24,6 +24,7 @@ public sealed class AgentArgumentTests
         ("--engine: 'none'", "agent" + Place + " --host h1 --engine none"),
         ("--expose: 'some'", Agent + " --expose some"),
         ("--resync-ms: '1'", Agent + " --resync-ms 1"),
+        ("--engine-timeout-ms: '600001'", Agent + " --engine-timeout-ms 600001"),
         ("--session-ms: 'x'", Agent + " --session-ms x"),
         ("--name: 'a/b'", "pool host" + Place + " --name a/b --cpu 1 --mem 1 --disk 1 --net 1"),
         ("--net: '-1'", Host + " --net -1"),

@@ -11,7 +11,6 @@ internal sealed record Dialect(string VirtualAddress, string[] Arguments, string
     public static Dialect Of(string name) => name switch
     {
         "version 3" => new(IPv4, ["--advert-ms", "100"], "version 3\nadvert_int 0.1"),
-        "version 3, 500 ms" => new(IPv4, ["--advert-ms", "500"], "version 3\nadvert_int 0.5"),
         "version 2" => new(
             IPv4, ["--version", "2", "--advert-ms", "1000", "--auth-pass", "secret"],
             "version 2\nadvert_int 1\nauthentication {\nauth_type PASS\nauth_pass secret\n}"),

@@ -9,7 +9,7 @@ public sealed class FaultTests
     private static readonly Dialect Usual = Dialect.Of("version 3");
 
     // With the usual 100 ms the backup takes over by itself if the owner is a third of a second late.
-    private static readonly Dialect Slow = Dialect.Of("version 3, 500 ms");
+    private static readonly Dialect Patient = Usual.Patient;
 
     [Theory]
     [InlineData("0", 1, 2)]
@@ -18,11 +18,11 @@ public sealed class FaultTests
         string lifetimeS, params int[] ownersMeanwhile)
     {
         await using Lab lab = await Lab.CreateForSlowTestAsync("keepalived");
-        await using OwnerWatch owners = await OwnerWatch.StartAsync(lab, Slow.VirtualAddress);
+        await using OwnerWatch owners = await OwnerWatch.StartAsync(lab, Patient.VirtualAddress);
         await using LabProcess ours = lab.StartOurs(
-            1, [.. Slow.ArgumentsFor(priority: 100), "--vip-lifetime-s", lifetimeS]);
+            1, [.. Patient.ArgumentsFor(priority: 100), "--vip-lifetime-s", lifetimeS]);
         await ours.WaitForAsync(StateLines.OursOwns);
-        string configuration = Slow.ConfigurationFor(priority: 150) + "\nnopreempt";
+        string configuration = Patient.ConfigurationFor(priority: 150) + "\nnopreempt";
         await using LabProcess keepalived = await lab.StartKeepalivedAsync(2, configuration);
         await keepalived.WaitForAsync(StateLines.KeepalivedListens);
 
@@ -77,9 +77,9 @@ public sealed class FaultTests
     public async Task Two_hosts_never_have_the_address_for_longer_than_a_backup_waits()
     {
         await using Lab lab = await Lab.CreateForSlowTestAsync("keepalived");
-        string[] arguments = [.. Slow.ArgumentsFor(priority: 150), "--vip-lifetime-s", "1"];
-        await using OwnerWatch owners = await OwnerWatch.StartAsync(lab, Slow.VirtualAddress);
-        await using LabProcess keepalived = await lab.StartKeepalivedAsync(2, Slow.ConfigurationFor(priority: 100));
+        string[] arguments = [.. Patient.ArgumentsFor(priority: 150), "--vip-lifetime-s", "1"];
+        await using OwnerWatch owners = await OwnerWatch.StartAsync(lab, Patient.VirtualAddress);
+        await using LabProcess keepalived = await lab.StartKeepalivedAsync(2, Patient.ConfigurationFor(priority: 100));
         await owners.WaitForAsync(2);
 
         await using LabProcess first = lab.StartOurs(1, arguments);
@@ -97,6 +97,6 @@ public sealed class FaultTests
         await owners.WaitForAsync(2);
 
         // Active_Down_Interval of keepalived: three intervals, and (256 - 100) / 256 of one (RFC 9568 §6.1).
-        Assert.InRange(owners.LongestOverlap, TimeSpan.Zero, TimeSpan.FromMilliseconds(3 * 500 + 304));
+        Assert.InRange(owners.LongestOverlap, TimeSpan.Zero, TimeSpan.FromMilliseconds(3 * 2000 + 1218));
     }
 }

@@ -6,7 +6,7 @@ namespace Coordination.Interop.Tests.VirtualIp;
 public sealed class PreemptionTests
 {
     private static readonly Dialect Usual = Dialect.Of("version 3");
-    private static readonly Dialect Slow = Dialect.Of("version 3, 500 ms");
+    private static readonly Dialect Patient = Usual.Patient;
 
     [Fact]
     public async Task A_host_with_priority_255_does_not_wait()
@@ -81,15 +81,15 @@ public sealed class PreemptionTests
         params string[] choice)
     {
         await using Lab lab = await Lab.CreateForSlowTestAsync("keepalived", "tshark");
-        await using OwnerWatch owners = await OwnerWatch.StartAsync(lab, Slow.VirtualAddress);
-        await using LabProcess keepalived = await lab.StartKeepalivedAsync(2, Slow.ConfigurationFor(priority: 100));
+        await using OwnerWatch owners = await OwnerWatch.StartAsync(lab, Patient.VirtualAddress);
+        await using LabProcess keepalived = await lab.StartKeepalivedAsync(2, Patient.ConfigurationFor(priority: 100));
         await owners.WaitForAsync(2);
-        await using LabProcess ours = lab.StartOurs(1, [.. Slow.ArgumentsFor(priority: 150), .. choice]);
+        await using LabProcess ours = lab.StartOurs(1, [.. Patient.ArgumentsFor(priority: 150), .. choice]);
         await ours.WaitForAsync(StateLines.OursListens);
         await using WireTap wire = await WireTap.StartAsync(lab);
 
         // After four of its advertisements a host that may preempt has done so.
-        IReadOnlyList<WireFrame> frames = await wire.ReadAsync(10);
+        IReadOnlyList<WireFrame> frames = await wire.ReadAdvertisementsAsync(5);
         Assert.All(frames, static frame => Assert.Equal(2, frame.Host));
 
         await keepalived.EndAsync();

@@ -31,6 +31,15 @@ internal sealed class WireTap : IAsyncDisposable
         return frames;
     }
 
+    /// <summary>Reads the next frames, until a number of them are advertisements.</summary>
+    public async Task<IReadOnlyList<WireFrame>> ReadAdvertisementsAsync(int count)
+    {
+        var frames = new List<WireFrame>();
+        while (frames.Count(static frame => frame.Priority is not null) < count)
+            frames.Add(await ReadAsync());
+        return frames;
+    }
+
     /// <summary>Reads until a host resigns. Its last advertisement is the last of the frames.</summary>
     public async Task<IReadOnlyList<WireFrame>> ReadUntilResignationAsync(int host)
     {

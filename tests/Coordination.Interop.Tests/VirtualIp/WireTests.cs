@@ -44,13 +44,13 @@ public sealed class WireTests
     public async Task A_backup_sends_nothing_even_when_it_ends()
     {
         await using Lab lab = await Lab.CreateForSlowTestAsync("keepalived", "tshark");
-        var slow = Dialect.Of("version 3, 500 ms");
+        Dialect patient = Dialect.Of("version 3").Patient;
         await using WireTap wire = await WireTap.StartAsync(lab);
-        await using LabProcess keepalived = await lab.StartKeepalivedAsync(2, slow.ConfigurationFor(priority: 150));
+        await using LabProcess keepalived = await lab.StartKeepalivedAsync(2, patient.ConfigurationFor(priority: 150));
         await keepalived.WaitForAsync(StateLines.KeepalivedOwns);
-        await using LabProcess ours = lab.StartOurs(1, slow.ArgumentsFor(priority: 100));
+        await using LabProcess ours = lab.StartOurs(1, patient.ArgumentsFor(priority: 100));
         await ours.WaitForAsync(StateLines.OursListens);
-        IReadOnlyList<WireFrame> before = await wire.ReadAsync(10);
+        IReadOnlyList<WireFrame> before = await wire.ReadAdvertisementsAsync(5);
 
         Assert.Equal(0, await ours.EndAsync());
 

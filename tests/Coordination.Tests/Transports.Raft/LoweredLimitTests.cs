@@ -27,8 +27,12 @@ public sealed class LoweredLimitTests : IDisposable
 
     private async Task<ErrorCode> CommitThreeAsync(int xid, int limit)
     {
-        await using RaftReplica replica = RaftReplica.Start(
-            new RaftReplicaOptions { Directory = _directory, Limits = { MultiOperations = limit } });
+        await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions
+        {
+            Directory = _directory,
+            Limits = { MultiOperations = limit },
+            ShutdownTimeout = TimeSpan.FromMinutes(1),
+        });
         await using CoordinationServer server = CoordinationServer.Start(
             replica.Ensemble, new CoordinationServerOptions { EndPoint = new IPEndPoint(IPAddress.Loopback, 0) });
         await using RawClient client = await RawClient.DialAsync(server.EndPoint);

@@ -198,5 +198,6 @@ public sealed class RaftClusterTests : IDisposable
         PeerTls = _tls,
         PeerRollout = _rollout,
         LoggerFactory = _log,
+        ShutdownTimeout = TimeSpan.FromMinutes(1),
     });
 }

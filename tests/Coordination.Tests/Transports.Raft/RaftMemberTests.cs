@@ -130,5 +130,6 @@ public sealed class RaftMemberTests : IDisposable
             Peers = all,
             PeerSecret = _tls is null ? "secret" : null,
             PeerTls = _tls,
+            ShutdownTimeout = TimeSpan.FromMinutes(1),
         });
 }

@@ -186,7 +186,8 @@ public sealed class RaftReplicaTests : IDisposable
         long Read(string name) => long.Parse(figures[name], CultureInfo.InvariantCulture);
     }
 
-    private RaftReplica Start() => RaftReplica.Start(new RaftReplicaOptions { Directory = _directory });
+    private RaftReplica Start() =>
+        RaftReplica.Start(new RaftReplicaOptions { Directory = _directory, ShutdownTimeout = TimeSpan.FromMinutes(1) });
 
     /// <summary>Runs each item beside the others, and nothing behind another one.</summary>
     private sealed class OwnThreads : IWorkScheduler

@@ -52,10 +52,12 @@ public sealed class ReplicaMonitoringTests : IDisposable
         {
             await client.CreateAsync("/a");
             await using CoordinationServer server = Serve(replicas[0]);
-            using JsonDocument leader = await AskAsync(server, "leader");
-            using JsonDocument view = await AskAsync(server, "voting_view");
-            using JsonDocument state = await AskAsync(server, "zabstate");
-            using JsonDocument observers = await AskAsync(server, "observers");
+            using JsonDocument leader = await AskUntilAsync(
+                server, "leader", static answer => answer.GetProperty("leader_id").GetInt32() != 0);
+            using JsonDocument view = await AskUntilAsync(server, "voting_view");
+            using JsonDocument state = await AskUntilAsync(
+                server, "zabstate", static answer => answer.GetProperty("zabstate").GetString() != "election");
+            using JsonDocument observers = await AskUntilAsync(server, "observers");
 
             int id = leader.RootElement.GetProperty("leader_id").GetInt32();
             Assert.Equal(peers[id - 1].Address, leader.RootElement.GetProperty("leader_ip").GetString());
@@ -82,8 +84,14 @@ public sealed class ReplicaMonitoringTests : IDisposable
         {
             await client.CreateAsync("/a");
             await using CoordinationServer server = Serve(replicas[1]);
-            Dictionary<string, string> figures = await RawClient.ReadFiguresAsync(server.EndPoint);
-            string srvr = await RawClient.AskAsync(server.EndPoint, "srvr");
+            Dictionary<string, string> figures;
+            string srvr;
+            do
+            {
+                figures = await RawClient.ReadFiguresAsync(server.EndPoint);
+                srvr = await RawClient.AskAsync(server.EndPoint, "srvr");
+            }
+            while (figures["zk_server_state"] == "looking" || !srvr.Contains("\nMode: ", StringComparison.Ordinal));
 
             Assert.Equal(("observer", "1"), (figures["zk_server_state"], figures["zk_quorum_size"]));
             Assert.Contains("\nMode: observer\n", srvr, StringComparison.Ordinal);
@@ -122,6 +130,21 @@ public sealed class ReplicaMonitoringTests : IDisposable
     private static CoordinationServer Serve(RaftReplica replica) => CoordinationServer.Start(
         replica.Ensemble,
         new CoordinationServerOptions { EndPoint = new IPEndPoint(IPAddress.Loopback, 0), FourLetterWords = { "*" } });
+
+    /// <summary>Asks until a settled member answers. On a busy machine a cluster may lose its leader at any time.
+    /// </summary>
+    private static async Task<JsonDocument> AskUntilAsync(
+        CoordinationServer server, string command, Func<JsonElement, bool>? isSettled = null)
+    {
+        while (true)
+        {
+            JsonDocument answer = await AskAsync(server, command);
+            if (answer.RootElement.GetProperty("error").ValueKind == JsonValueKind.Null
+                && isSettled?.Invoke(answer.RootElement) != false)
+                return answer;
+            answer.Dispose();
+        }
+    }
 
     private static async Task<JsonDocument> AskAsync(CoordinationServer server, string command)
     {

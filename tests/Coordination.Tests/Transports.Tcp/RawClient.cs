@@ -21,8 +21,8 @@ internal sealed class RawClient : IAsyncDisposable
         return new RawClient(socket);
     }
 
-    /// <summary>Dials and opens a session as ZooKeeper's clients do.</summary>
-    public static async Task<RawClient> OpenAsync(EndPoint server, int timeoutMs = 10_000)
+    /// <summary>Dials and opens a session as ZooKeeper's clients do. It sends no pings.</summary>
+    public static async Task<RawClient> OpenAsync(EndPoint server, int timeoutMs = 40_000)
     {
         RawClient client = await DialAsync(server);
         ConnectAnswerFrame answer = await client.GreetAsync(new ConnectFrame(

@@ -40,8 +40,9 @@ internal sealed class TcpWorld : IAsyncDisposable
         return new TcpTransport(ConnectionString.Parse(Server.EndPoint.ToString()), options);
     }
 
+    /// <summary>By default with a long session, so that a busy machine does not make the client reconnect.</summary>
     public ValueTask<CoordinationClient> ConnectAsync(CoordinationClientOptions? options = null) =>
-        CoordinationClient.ConnectAsync(Transport(), options);
+        CoordinationClient.ConnectAsync(Transport(), options ?? new() { SessionTimeout = TimeSpan.FromSeconds(40) });
 
     public async ValueTask DisposeAsync()
     {

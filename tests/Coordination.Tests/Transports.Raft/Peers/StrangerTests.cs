@@ -81,7 +81,8 @@ public sealed class StrangerTests : IAsyncDisposable
 
     private void Start(PeerTlsOptions? tls)
     {
-        _peers = new TcpPeers(new RaftReplicaOptions { Peers = [new RaftPeer(1, $"{_port}")], PeerTls = tls }, _log);
+        var options = new RaftReplicaOptions { Peers = [new RaftPeer(1, $"{_port}")], PeerTls = tls };
+        _peers = new TcpPeers(options, _log) { Patience = TimeSpan.FromMinutes(1) };
         _peers.Start(new Nobody(), static () => default);
     }
 

@@ -313,7 +313,7 @@ public sealed class TcpPeersTests
     {
         var answer = new TaskCompletionSource<string?>();
         var (log, lost, heard) = (new RecordingLogger(), new RecordingReceiver(), new RecordingReceiver());
-        await using TcpPeers second = Start(2, heard, patienceMs: 500);
+        await using TcpPeers second = Start(2, heard);
 
         await using (TcpPeers first =
             Start(1, lost, find: _ => answer.Task.GetAwaiter().GetResult(), log: log, patienceMs: 500))

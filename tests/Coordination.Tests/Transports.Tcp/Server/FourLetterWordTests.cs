@@ -221,7 +221,7 @@ public sealed class FourLetterWordTests
     public async Task Cons_says_what_a_connection_did_last_until_it_is_told_to_forget()
     {
         await using TcpWorld world = TcpWorld.Start(o => o.FourLetterWords.Add("*"));
-        await using RawClient client = await RawClient.OpenAsync(world.Server.EndPoint);
+        await using RawClient client = await RawClient.OpenAsync(world.Server.EndPoint, timeoutMs: 30_000);
         await client.RequestAsync(0x2a, new ExistsRequest("/"));
         await client.ReadHeaderAsync();
 
@@ -231,10 +231,10 @@ public sealed class FourLetterWordTests
 
         Assert.Contains("(queued=0,recved=2,sent=2,sid=0x", before, StringComparison.Ordinal); // The handshake counts.
         Assert.Contains(",lop=EXIS,est=", before, StringComparison.Ordinal);
-        Assert.Contains(",to=10000,lcxid=0x2a,lzxid=0x", before, StringComparison.Ordinal);
+        Assert.Contains(",to=30000,lcxid=0x2a,lzxid=0x", before, StringComparison.Ordinal);
         Assert.Contains("(queued=0,recved=0,sent=0,sid=0x", after, StringComparison.Ordinal);
         Assert.Contains(",lop=NA,", after, StringComparison.Ordinal);
-        Assert.Contains(",to=10000,lzxid=0xffffffffffffffff,lresp=0,llat=0,", after, StringComparison.Ordinal);
+        Assert.Contains(",to=30000,lzxid=0xffffffffffffffff,lresp=0,llat=0,", after, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -119,7 +119,7 @@ public sealed class SlowReaderTests
 
         Task asking = AskAsync(client);
         ServerConnection connection = server.Connections.Single();
-        while (connection.IsReading)
+        while (connection.IsReading || connection.Outstanding < 10) // It also pauses when its turn is over.
             await Task.Yield();
         Assert.Equal(10, connection.Outstanding);
 

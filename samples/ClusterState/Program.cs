@@ -45,7 +45,7 @@ foreach (CoordinationClient client in clients)
 
 // A is going to die, so its session should expire soon.
 async Task<CoordinationClient> ConnectAsync(string name) => await CoordinationClient.ConnectAsync(
-    transport, new CoordinationClientOptions { SessionTimeout = TimeSpan.FromSeconds(name == "A" ? 3 : 10) });
+    transport, new CoordinationClientOptions { SessionTimeout = TimeSpan.FromSeconds(name == "A" ? 3 : 40) });
 
 async Task<GroupMembership> JoinAsync(string name, int index) =>
     await clients[index].Group(cluster / "members").JoinAsync(name);

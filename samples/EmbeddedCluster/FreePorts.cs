@@ -9,7 +9,7 @@ internal static class FreePorts
     public static int[] Draw(int count)
     {
         IPEndPoint[] taken = IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners();
-        int[] ports = [.. Enumerable.Range(12_000, 20_000).Except(taken.Select(static one => one.Port))];
+        int[] ports = [.. Enumerable.Range(10_000, 2_000).Except(taken.Select(static one => one.Port))];
         Random.Shared.Shuffle(ports);
         return ports[..count];
     }

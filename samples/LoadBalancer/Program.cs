@@ -31,16 +31,16 @@ TcpBalancer balancer = host.Services.GetRequiredService<TcpBalancer>();
 GreetingServer[] servers = [new("A"), new("B"), new("C")];
 ServiceRegistration[] registrations = [.. await Task.WhenAll(servers.Select(RegisterAsync))];
 await WaitForServersAsync(3);
-Console.WriteLine($"Clients are served by {await ServedByAsync(clients: 6)}.");
+Console.WriteLine($"Clients are served by {await ServedByAsync(count: 3)}.");
 
 servers[1].Dispose();
-Console.WriteLine($"B has died. Clients are served by {await ServedByAsync(clients: 6)}.");
+Console.WriteLine($"B has died. Clients are served by {await ServedByAsync(count: 2)}.");
 await WaitForServersAsync(2);
 Console.WriteLine("The balancer has noticed it.");
 
 await registrations[2].DrainAsync();
 await WaitForServersAsync(1);
-Console.WriteLine($"C drains. Clients are served by {await ServedByAsync(clients: 6)}.");
+Console.WriteLine($"C drains. Clients are served by {await ServedByAsync(count: 1)}.");
 
 foreach (ServiceRegistration registration in registrations)
     await registration.DisposeAsync();
@@ -58,10 +58,11 @@ async Task WaitForServersAsync(int count)
     }
 }
 
-async Task<string> ServedByAsync(int clients)
+// Connects six clients, and more until this many servers have answered.
+async Task<string> ServedByAsync(int count)
 {
     var names = new SortedSet<string>();
-    for (int i = 0; i < clients; i++)
+    for (int clients = 0; clients < 6 || names.Count < count; clients++)
     {
         using var client = new TcpClient();
         await client.ConnectAsync(balancer.EndPoint);

@@ -90,7 +90,7 @@ async Task<string> AnsweredByAsync(int count)
         {
             answered.Add(await http.GetStringAsync(new Uri("/", UriKind.Relative)));
         }
-        catch (HttpRequestException)
+        catch (Exception failure) when (failure is HttpRequestException or TimeoutException)
         {
             // The next request goes to another instance.
         }

@@ -56,11 +56,16 @@ internal sealed class Cluster : IAsyncDisposable
 
     /// <summary>Connects the client of the cluster's operator.</summary>
     public async Task<ICoordinationClient> ConnectAsync(CancellationToken cancellationToken) =>
-        _client ??= await OpenAsync(cancellationToken);
+        _client ??= await OpenAsync(isDoomed: false, cancellationToken);
 
-    public async Task StartHostAsync(int number, int rack, CancellationToken cancellationToken)
+    /// <summary>Starts a host with two devices.</summary>
+    /// <param name="number">The number of the host.</param>
+    /// <param name="rack">The number of its rack.</param>
+    /// <param name="isDoomed">Whether it is going to die. Then its session expires soon.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    public async Task StartHostAsync(int number, int rack, bool isDoomed, CancellationToken cancellationToken)
     {
-        var host = new StorageHost(await OpenAsync(cancellationToken), rack);
+        var host = new StorageHost(await OpenAsync(isDoomed, cancellationToken), rack);
         _hosts[number] = host;
         await host.StartAsync(Path, number, cancellationToken);
         Console.WriteLine($"host{number} in rack {rack} has registered devices {2 * number} and {2 * number + 1}.");
@@ -93,11 +98,11 @@ internal sealed class Cluster : IAsyncDisposable
             await _ensemble.DisposeAsync();
     }
 
-    private async Task<ICoordinationClient> OpenAsync(CancellationToken cancellationToken)
+    private async Task<ICoordinationClient> OpenAsync(bool isDoomed, CancellationToken cancellationToken)
     {
         // The time until the ensemble expires the session of a dead client; a little longer over a network.
-        var timeout = TimeSpan.FromSeconds(_ensemble is null ? 4 : 1);
-        var options = new CoordinationClientOptions { SessionTimeout = timeout };
+        int soon = _ensemble is null ? 4 : 1;
+        var options = new CoordinationClientOptions { SessionTimeout = TimeSpan.FromSeconds(isDoomed ? soon : 40) };
         return await CoordinationClient.ConnectAsync(_transport, options, cancellationToken);
     }
 }

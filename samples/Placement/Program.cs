@@ -29,7 +29,7 @@ await placement.CreateAsync(PlacementMap.Create(crush, "by-rack", groups: 512).B
 
 Console.WriteLine($"--- {Racks * HostsPerRack} hosts start, each with two devices");
 for (int host = 0; host < Racks * HostsPerRack; host++)
-    await cluster.StartHostAsync(host, host / HostsPerRack, atMost.Token);
+    await cluster.StartHostAsync(host, host / HostsPerRack, isDoomed: host / HostsPerRack == 3, atMost.Token);
 await using PlacementFollower follower = await placement.FollowAsync(atMost.Token);
 Console.Write(PlacementText.Tree(await follower.WaitForAsync(AllServe, atMost.Token)));
 
@@ -55,7 +55,7 @@ CheckAll("Then", replicas: 3);
 
 Console.WriteLine("\n--- rack 3 comes back, empty");
 for (int host = 3 * HostsPerRack; host < Racks * HostsPerRack; host++)
-    await cluster.StartHostAsync(host, rack: 3, atMost.Token);
+    await cluster.StartHostAsync(host, rack: 3, isDoomed: false, atMost.Token);
 await follower.WaitForAsync(AllServe, atMost.Token);
 CheckAll("Before anything has moved");
 Console.WriteLine($"It is in again: {store.MoveData()} replicas are copied back.");
@@ -70,8 +70,8 @@ PlacementProposal proposal = follower.Current.Propose(map => map.Edit(edit => ed
 Console.WriteLine($"By CRUSH alone {proposal.Movement}.");
 proposal = proposal.MovingLeast();
 Console.WriteLine($"With all others kept in place {proposal.Movement}.");
-await cluster.StartHostAsync(12, rack: 0, atMost.Token);
-await cluster.StartHostAsync(13, rack: 1, atMost.Token);
+await cluster.StartHostAsync(12, rack: 0, isDoomed: false, atMost.Token);
+await cluster.StartHostAsync(13, rack: 1, isDoomed: false, atMost.Token);
 int version = await placement.ApplyAsync(proposal, atMost.Token);
 await follower.WaitForAsync(now => now.Version >= version && AllServe(now), atMost.Token);
 CheckAll($"With version {version} of the map, before anything has moved");

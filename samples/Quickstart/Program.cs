@@ -20,7 +20,7 @@ Console.WriteLine("The ensemble runs inside this process.");
 
 var client = host.Services.GetRequiredService<ICoordinationClient>();
 await using var participants = new Participants(host.Services.GetRequiredService<ITransport>());
-using var atMost = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+using var atMost = new CancellationTokenSource(TimeSpan.FromMinutes(2));
 
 await SharedConfiguration.PlayAsync(client, participants, atMost.Token);
 await GroupMembership.PlayAsync(client, participants, atMost.Token);

@@ -96,7 +96,8 @@ internal sealed class Scoreboard(string comparison, string ours, string? best = 
         json.WriteNumber("ours", Median(own));
         json.WriteNumber("theirs", Median(theirs));
         json.WriteNumber("rounds", own.Count);
-        json.WriteNumber("ratio", Math.Round(Median(own) / Median(theirs), 3));
+        if (Median(theirs) != 0) // JSON has no number for the ratio with one who has done nothing.
+            json.WriteNumber("ratio", Math.Round(Median(own) / Median(theirs), 3));
     }
 
     private static string Show(List<double> values) => string.Format(

@@ -137,7 +137,7 @@ public sealed class FaultTransport : ITransport
     /// Ends the session of each client of this transport, connected or not: a second connection takes the session over
     /// by its ticket and closes it. This works with every transport. The client learns of it when it is disconnected.
     /// Before the first session the call does nothing. Attempts are repeated until one succeeds, or until the faults
-    /// end by <see cref="Simulation.StopFaults"/>. Outside of a simulation they end after about a minute.
+    /// end by <see cref="Simulation.StopFaults"/>. Outside of a simulation they end after one to two minutes.
     /// </summary>
     /// <remarks>
     /// The session ends before the client's <see cref="ICoordinationSession.ValidUntil"/>, unlike one that expires

@@ -14,7 +14,7 @@ internal sealed class SessionEnding(Func<ServerEnd> findServer, SessionTicket ti
 {
     private static readonly TimeSpan ShortestPause = TimeSpan.FromSeconds(1);
 
-    private readonly List<(ServerEnd Server, SessionEnder Ender)> _attempts = [];
+    private readonly List<(ServerEnd Server, EndingAttempt Attempt)> _attempts = [];
     private TimeSpan _pause = ShortestPause;
     private TimeSpan _waited;
 
@@ -27,29 +27,29 @@ internal sealed class SessionEnding(Func<ServerEnd> findServer, SessionTicket ti
     public void Start()
     {
         ServerEnd server = findServer();
-        var ender = new SessionEnder(server.Transport, ticket, Credentials);
-        _attempts.Add((server, ender));
-        WorkScheduler.For(server.TimeProvider).Post(ender.Start);
+        var attempt = new EndingAttempt(server.Transport, ticket, Credentials);
+        _attempts.Add((server, attempt));
+        WorkScheduler.For(server.TimeProvider).Post(attempt.Start);
         new DelayedWork(clock, Look).Start(_pause);
     }
 
     private void Look()
     {
         _waited += _pause;
-        if (_attempts.Exists(static attempt => attempt.Ender.IsDone) || !GoesOn(_waited))
+        if (_attempts.Exists(static one => one.Attempt.IsDone) || !GoesOn(_waited))
         {
             StopAll();
             return;
         }
 
         // Each attempt takes the session from the one before. So on a slow server the next one needs more time.
-        _pause = _attempts[^1] is { Server.IsGone: false, Ender.IsOver: false } ? 2 * _pause : ShortestPause;
+        _pause = _attempts[^1] is { Server.IsGone: false, Attempt.IsOver: false } ? 2 * _pause : ShortestPause;
         Start();
     }
 
     private void StopAll()
     {
-        foreach ((ServerEnd server, SessionEnder ender) in _attempts.Where(static attempt => !attempt.Ender.IsOver))
-            WorkScheduler.For(server.TimeProvider).Post(ender.Stop);
+        foreach ((ServerEnd server, EndingAttempt attempt) in _attempts.Where(static one => !one.Attempt.IsOver))
+            WorkScheduler.For(server.TimeProvider).Post(attempt.Stop);
     }
 }

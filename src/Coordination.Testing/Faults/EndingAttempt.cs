@@ -5,7 +5,7 @@ using Coordination.Transports;
 namespace Coordination.Testing;
 
 /// <summary>One attempt of a <see cref="SessionEnding"/>: takes a session over by its ticket and closes it.</summary>
-internal sealed class SessionEnder(ITransport transport, SessionTicket ticket, IEnumerable<AuthRequest> credentials)
+internal sealed class EndingAttempt(ITransport transport, SessionTicket ticket, IEnumerable<AuthRequest> credentials)
     : IConnectionSink
 {
     private const int TimeoutMs = 10_000;

@@ -215,17 +215,14 @@ public sealed class SimulationTests
     [Fact]
     public async Task A_body_that_ends_on_another_thread_is_caught_too()
     {
-        using var goesOn = new ManualResetEventSlim();
+        var body = new TaskCompletionSource();
         var failure = await FailAsync(1, async simulation =>
         {
-            // It is still on the other thread when its first item is over.
-            simulation.Spawn("a", _ =>
-            {
-                using (ExecutionContext.SuppressFlow()) // Otherwise the run ends before the body does.
-                    return Task.Run(goesOn.Wait);
-            });
+            simulation.Spawn("a", _ => body.Task);
             await simulation.TimeProvider.DelayAsync(Second);
-            goesOn.Set();
+            var other = new Thread(body.SetResult);
+            other.UnsafeStart(); // With the context of the simulation, the run would end before the body does.
+            other.Join();
             await simulation.RunUntilQuietAsync();
         });
 
@@ -289,7 +286,7 @@ public sealed class SimulationTests
     }
 
     [Fact]
-    public async Task If_other_code_may_hold_the_lock_the_watchdog_says_so()
+    public Task If_other_code_may_hold_the_lock_the_watchdog_says_so() => SecondChance.RunAsync(async () =>
     {
         using var never = new ManualResetEventSlim();
         var options = new SimulationOptions { RealTimeLimit = TimeSpan.FromMilliseconds(200) };
@@ -307,7 +304,7 @@ public sealed class SimulationTests
         never.Set();
 
         Assert.Contains("inside a lock that this item wants", failure.Reason);
-    }
+    });
 
     [Fact]
     public async Task A_sweep_reports_every_seed_in_order_and_fails_with_the_seed_that_failed()

@@ -18,6 +18,9 @@ internal sealed class TcpWorld : IAsyncDisposable
 
     public CoordinationServer Server { get; }
 
+    /// <summary>A long session, so that a busy machine does not make the client reconnect.</summary>
+    public static CoordinationClientOptions Patient => new() { SessionTimeout = TimeSpan.FromSeconds(40) };
+
     public static TcpWorld Start(
         Action<CoordinationServerOptions>? configure = null, Action<InMemoryEnsembleOptions>? configureEnsemble = null)
     {
@@ -40,9 +43,8 @@ internal sealed class TcpWorld : IAsyncDisposable
         return new TcpTransport(ConnectionString.Parse(Server.EndPoint.ToString()), options);
     }
 
-    /// <summary>By default with a long session, so that a busy machine does not make the client reconnect.</summary>
     public ValueTask<CoordinationClient> ConnectAsync(CoordinationClientOptions? options = null) =>
-        CoordinationClient.ConnectAsync(Transport(), options ?? new() { SessionTimeout = TimeSpan.FromSeconds(40) });
+        CoordinationClient.ConnectAsync(Transport(), options ?? Patient);
 
     public async ValueTask DisposeAsync()
     {

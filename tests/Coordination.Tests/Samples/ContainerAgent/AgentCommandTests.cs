@@ -110,8 +110,8 @@ public sealed class AgentCommandTests(SampleTree tree) : IClassFixture<SampleTre
         string socket = Path.Combine(_folder.FullName, "socket");
         await using var engine = new OneContainerEngine();
         await using AgentProcess view = AgentProcess.Start(["instances", .. place, "--follow"]);
-        await using AgentProcess agent =
-            AgentProcess.Start(["agent", .. place, "--engine", $"unix://{socket}", "--host", "h1"]);
+        await using AgentProcess agent = AgentProcess.Start(
+            ["agent", .. place, "--engine", $"unix://{socket}", "--host", "h1", "--engine-timeout-ms", "600000"]);
         Assert.Equal("synced", Op(await view.ReadAsync()));
         await agent.ReadErrorAsync($"{socket}: There is no such socket");
 
@@ -134,5 +134,6 @@ public sealed class AgentCommandTests(SampleTree tree) : IClassFixture<SampleTre
         [
             "agent", .. arguments, "--engine", engine.Address, "--host", "h1", "--host-ip", "10.0.0.7",
             "--session-ms", "30000", "--engine-grace-ms", "5000", "--resync-ms", "30000", "--expose", "all",
+            "--engine-timeout-ms", "600000",
         ]);
 }

@@ -129,7 +129,7 @@ public sealed class PoolCommandTests(SampleTree tree) : IClassFixture<SampleTree
     {
         SampleRun run = await AgentProcess.RunAsync(
             ["pool", "tenant", .. place, "--name", name, "--weight", "2", .. quota]);
-        Assert.Equal((0, "", ""), (run.ExitCode, run.Output, run.Errors));
+        Assert.True(run is { ExitCode: 0, Output: "" }, run.Errors); // It warns if the server is slow.
     }
 
     private static JsonElement Parse(string line)

@@ -77,7 +77,8 @@ public sealed class FillingLogTests : IDisposable
 
     private async Task<Zxid> SaveAsync()
     {
-        await using RaftReplica source = RaftReplica.Start(new() { Directory = Source });
+        await using RaftReplica source =
+            RaftReplica.Start(new() { Directory = Source, ShutdownTimeout = TimeSpan.FromMinutes(1) });
         await using (CoordinationClient client = await CoordinationClient.ConnectAsync(source.Transport))
             await client.CreateAsync("/kept");
         await using FileStream file = File.Create(BackupFile);

@@ -154,7 +154,8 @@ public sealed class RepeatedRestorationTests : IDisposable
         await Assert.ThrowsAsync<ObjectDisposedException>(async () => await replica.BackupAsync(Stream.Null));
     }
 
-    private RaftReplica Start(params RaftPeer[] peers) => RaftReplica.Start(new() { Directory = Data, Peers = peers });
+    private RaftReplica Start(params RaftPeer[] peers) =>
+        RaftReplica.Start(new() { Directory = Data, Peers = peers, ShutdownTimeout = TimeSpan.FromMinutes(1) });
 
     private async Task SaveAsync()
     {

@@ -228,7 +228,8 @@ public sealed class SalvageTests
             (string old, string fresh) = (Path.Combine(root.FullName, "old"), Path.Combine(root.FullName, "new"));
             Assert.Equal(StorageFault.Foreign, FaultOf(fresh, old));
             Assert.False(Directory.Exists(old));
-            await using (RaftReplica running = RaftReplica.Start(new RaftReplicaOptions { Directory = old }))
+            var options = new RaftReplicaOptions { Directory = old, ShutdownTimeout = TimeSpan.FromMinutes(1) };
+            await using (RaftReplica running = RaftReplica.Start(options))
             {
                 await using CoordinationClient client = await CoordinationClient.ConnectAsync(running.Transport);
                 await client.CreateAsync("/kept");

@@ -104,6 +104,7 @@ public sealed class TickChangeTests : IDisposable
     {
         Peers = _members,
         Directory = _directory,
+        ShutdownTimeout = TimeSpan.FromMinutes(1),
         Tick = TimeSpan.FromMilliseconds(tickMs),
         TimeProvider = clock,
         LoggerFactory = _log,

@@ -69,7 +69,8 @@ public sealed class ArrivalTests : IAsyncDisposable
                 await client.DisposeAsync();
 
                 Exception? error = await Record.ExceptionAsync(() => reading.WaitAsync(Stop));
-                Assert.True(error is ObjectDisposedException or IOException, $"{error}");
+                // A receive that is under way sees an ordinary end.
+                Assert.True(error is null or ObjectDisposedException or IOException, $"{error}");
             }
         }
     }

@@ -18,7 +18,7 @@ public sealed class PartedAnswerTests
     {
         await using TcpWorld world = TcpWorld.Start(o => o.MaxBufferedBytes = 1 << 20);
         await using CoordinationClient client = await CoordinationClient.ConnectAsync(
-            world.Transport(o => o.MaxAnswerBytes = isLimitOfClient ? 250_000 : o.MaxAnswerBytes));
+            world.Transport(o => o.MaxAnswerBytes = isLimitOfClient ? 250_000 : o.MaxAnswerBytes), TcpWorld.Patient);
         await client.CreateAsync("/p");
         for (int i = 0; i < Znodes; i++)
             await client.CreateAsync($"/p/{i:D2}", new byte[100_000]);
@@ -62,7 +62,7 @@ public sealed class PartedAnswerTests
         await using TcpWorld world = TcpWorld.Start();
         await using CoordinationClient writer = await world.ConnectAsync();
         await using CoordinationClient client =
-            await CoordinationClient.ConnectAsync(world.Transport(o => o.MaxAnswerBytes = 1_024));
+            await CoordinationClient.ConnectAsync(world.Transport(o => o.MaxAnswerBytes = 1_024), TcpWorld.Patient);
         await using IAsyncEnumerator<WatchEvent> changes =
             client.WatchAsync("/", new WatchOptions { Recursive = true }).GetAsyncEnumerator(Stop);
         Assert.True(await changes.MoveNextAsync());

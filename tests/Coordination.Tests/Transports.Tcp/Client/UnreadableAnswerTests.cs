@@ -18,7 +18,7 @@ public sealed class UnreadableAnswerTests
     {
         await using var server = new ForeignServer(asked => asked == OpCode.GetData ? Data(3_000_000) : new byte[68]);
         await using CoordinationClient client = await CoordinationClient.ConnectAsync(
-            server.Transport(new TcpClientOptions { MaxAnswerBytes = 1_000_000 }));
+            server.Transport(new TcpClientOptions { MaxAnswerBytes = 1_000_000 }), TcpWorld.Patient);
 
         ValueTask<ZNode> read = client.GetAsync("/large");
         ValueTask<Stat> behind = client.SetAsync("/other", default);
@@ -37,7 +37,7 @@ public sealed class UnreadableAnswerTests
     {
         await using var server = new ForeignServer(asked => asked == OpCode.Create2 ? Data(5_000) : new byte[68]);
         await using CoordinationClient client = await CoordinationClient.ConnectAsync(
-            server.Transport(new TcpClientOptions { MaxAnswerBytes = 1_024 }));
+            server.Transport(new TcpClientOptions { MaxAnswerBytes = 1_024 }), TcpWorld.Patient);
 
         await Assert.ThrowsAsync<OutcomeUnknownException>(async () => await client.CreateAsync("/a"));
 
@@ -53,7 +53,8 @@ public sealed class UnreadableAnswerTests
     {
         await using var server =
             new ForeignServer(asked => asked == OpCode.GetData ? Convert.FromHexString(body) : new byte[StatBytes]);
-        await using CoordinationClient client = await CoordinationClient.ConnectAsync(server.Transport());
+        await using CoordinationClient client =
+            await CoordinationClient.ConnectAsync(server.Transport(), TcpWorld.Patient);
 
         RequestRejectedException error =
             await Assert.ThrowsAsync<RequestRejectedException>(async () => await client.GetAsync("/a"));
@@ -74,7 +75,8 @@ public sealed class UnreadableAnswerTests
             OpCode.GetChildren2 => HalfACharacter,
             _ => new byte[StatBytes],
         });
-        await using CoordinationClient client = await CoordinationClient.ConnectAsync(server.Transport());
+        await using CoordinationClient client =
+            await CoordinationClient.ConnectAsync(server.Transport(), TcpWorld.Patient);
 
         ZChildren children = await client.GetChildrenAsync("/");
         isWhole = false;
@@ -89,7 +91,8 @@ public sealed class UnreadableAnswerTests
     public async Task A_request_that_the_server_ends_every_connection_for_is_given_up_and_the_others_are_answered()
     {
         await using var server = new ForeignServer(asked => asked == OpCode.GetData ? null : new byte[StatBytes]);
-        await using CoordinationClient client = await CoordinationClient.ConnectAsync(server.Transport());
+        await using CoordinationClient client =
+            await CoordinationClient.ConnectAsync(server.Transport(), TcpWorld.Patient);
 
         ValueTask<ZNode> read = client.GetAsync("/poison");
         ValueTask<Stat?> behind = client.ExistsAsync("/other");

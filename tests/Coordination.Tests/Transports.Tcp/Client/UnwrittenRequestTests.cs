@@ -12,7 +12,8 @@ public sealed class UnwrittenRequestTests
     public async Task The_request_is_repeated_in_its_turn_on_a_new_connection()
     {
         await using TcpWorld world = TcpWorld.Start();
-        await using CoordinationClient client = await CoordinationClient.ConnectAsync(new OnceFull(world.Transport()));
+        await using CoordinationClient client =
+            await CoordinationClient.ConnectAsync(new OnceFull(world.Transport()), TcpWorld.Patient);
         byte[][] values = [[], [1], []];
 
         Stat[] stats = await Task.WhenAll(values.Select(value => client.SetAsync(ZPath.Root, value).AsTask()));
@@ -25,7 +26,8 @@ public sealed class UnwrittenRequestTests
     public async Task One_that_is_too_long_anyway_is_refused_on_the_same_connection()
     {
         await using TcpWorld world = TcpWorld.Start(o => o.MaxFrameBytes = 1_024);
-        await using CoordinationClient client = await CoordinationClient.ConnectAsync(new OnceFull(world.Transport()));
+        await using CoordinationClient client =
+            await CoordinationClient.ConnectAsync(new OnceFull(world.Transport()), TcpWorld.Patient);
 
         RequestRejectedException error = await Assert.ThrowsAsync<RequestRejectedException>(
             async () => await client.SetAsync(ZPath.Root, new byte[1_024]));

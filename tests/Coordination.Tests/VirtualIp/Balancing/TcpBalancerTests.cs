@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 using Coordination.Recipes.VirtualIp.Balancing;
 using Coordination.Recipes.VirtualIp.Tracking;
@@ -164,7 +165,8 @@ public sealed class TcpBalancerTests : IDisposable
     [Fact]
     public async Task A_draining_balancer_refuses_clients_and_lets_the_others_end()
     {
-        await using TcpBalancer balancer = await StartAsync(new TcpBalancerOptions { Check = null }, _a);
+        var own = new IPEndPoint(IPAddress.Loopback, FreePorts.Draw(1)[0]);
+        await using TcpBalancer balancer = await StartAsync(new() { Check = null, EndPoint = own }, _a);
         using Socket client = await balancer.ConnectAsync();
         using Socket served = await _a.AcceptAsync();
 
@@ -176,7 +178,12 @@ public sealed class TcpBalancerTests : IDisposable
         served.Dispose();
         await draining;
 
-        await Assert.ThrowsAsync<SocketException>(() => balancer.ConnectAsync());
+        // A process that another test is starting has a copy of the listener for a moment.
+        await Assert.ThrowsAsync<SocketException>(async () =>
+        {
+            while (true)
+                (await balancer.ConnectAsync()).Dispose();
+        });
     }
 
     [Fact]

@@ -18,9 +18,7 @@ public sealed class CheckTests : IDisposable
         await using var server = new LocalServer("");
         Assert.True((await RunAsync(new TcpCheck("127.0.0.1", server.Port))).IsUp);
 
-        await server.DisposeAsync();
-
-        await Assert.ThrowsAsync<SocketException>(() => RunAsync(new TcpCheck("127.0.0.1", server.Port)));
+        await Assert.ThrowsAsync<SocketException>(() => RunAsync(new TcpCheck("127.0.0.1", FreePorts.Draw(1)[0])));
     }
 
     [Theory]

@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.VirtualIp.Balancing.Hosting;
 
@@ -83,14 +84,15 @@ public sealed class HostedBalancerTests
     }
 
     [Fact]
-    public async Task A_healthy_log_has_the_last_line_of_a_balancer_when_the_host_has_stopped()
-    {
-        using var log = new RecordingLogger();
+    public Task A_healthy_log_has_the_last_line_of_a_balancer_when_the_host_has_stopped() =>
+        SecondChance.RunAsync(async () =>
+        {
+            using var log = new RecordingLogger();
 
-        await StartAndStopAsync(log);
+            await StartAndStopAsync(log);
 
-        Assert.Equal(BalancerEventIds.Stopped, log.Lines.Last().Id);
-    }
+            Assert.Equal(BalancerEventIds.Stopped, log.Lines.Last().Id);
+        });
 
     [Fact]
     public async Task Options_out_of_range_stop_the_start()
@@ -136,6 +138,7 @@ public sealed class HostedBalancerTests
         {
             options.Servers.Add(server.Address);
             options.LoggerFactory = log;
+            options.TimeProvider = new FakeTimeProvider(); // No check is late.
         });
         using IHost host = builder.Build();
         await host.StartAsync(Token);

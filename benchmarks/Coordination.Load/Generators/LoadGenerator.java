@@ -87,7 +87,7 @@ public final class LoadGenerator {
 
     private ZooKeeper connect() throws Exception {
         CountDownLatch connected = new CountDownLatch(1);
-        ZooKeeper client = new ZooKeeper(server, 10_000, (WatchedEvent event) -> {
+        ZooKeeper client = new ZooKeeper(server, 40_000, (WatchedEvent event) -> {
             if (event.getState() == KeeperState.SyncConnected) {
                 connected.countDown();
             }

@@ -23,10 +23,13 @@ internal sealed class OursGenerator(LoadPlan plan)
 
         var generator = new OursGenerator(plan);
         var clients = new List<CoordinationClient>();
+
+        // As long as that of the raw client: a server that stalls is slow, and has not failed.
+        var options = new CoordinationClientOptions { SessionTimeout = TimeSpan.FromSeconds(40) };
         try
         {
             for (int i = 0; i < plan.Connections; i++)
-                clients.Add(await CoordinationClient.ConnectAsync(Generator.TransportTo(server.EndPoint)));
+                clients.Add(await CoordinationClient.ConnectAsync(Generator.TransportTo(server.EndPoint), options));
             return await Callers.RunAsync(
                 server, plan, (index, callers) => generator.CallAsync(clients[index], plan.Parent(index), callers));
         }

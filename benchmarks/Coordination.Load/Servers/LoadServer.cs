@@ -100,7 +100,7 @@ internal sealed class LoadServer : IAsyncDisposable
     {
         string parent = kind == ServerKind.ZooKeeperInMemory ? options.MemoryData : options.ZooKeeperData;
         DirectoryInfo folder = NewFolder(parent);
-        var endPoint = new IPEndPoint(IPAddress.Loopback, FreePort());
+        var endPoint = new IPEndPoint(IPAddress.Loopback, FreePorts.Draw(1)[0]);
         ProcessStartInfo start = ServerProgram.Of(kind, options, endPoint.Port, folder.FullName);
         long began = Stopwatch.GetTimestamp();
         var server = new LoadServer(NameOf(kind, parent), endPoint, Run(start, folder))
@@ -203,13 +203,6 @@ internal sealed class LoadServer : IAsyncDisposable
         ServerKind.BareCluster => "bare ×3",
         _ => $"ZooKeeper on {data.TrimEnd('/')}",
     };
-
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
 
     // On this thread and often, as the time until then is measured.
     private bool WaitForSession(long began)

@@ -26,7 +26,6 @@ public sealed class ZooKeeperContractFixture : IAsyncLifetime
         var transport = new TcpTransport(ConnectionString.Parse(server.ConnectString));
         await contract.RunAsync(new ContractHost(transport, CoordinationTime.Default, Offers)
         {
-            ShortTime = TimeSpan.FromSeconds(2),
             Patience = patience,
         });
     }

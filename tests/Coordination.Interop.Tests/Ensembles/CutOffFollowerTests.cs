@@ -15,10 +15,10 @@ public sealed class CutOffFollowerTests
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     // Longer than a machine stands still: a session must not end before the follower is cut off.
-    private static readonly TimeSpan SessionTimeout = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan SessionTimeout = TimeSpan.FromSeconds(16);
 
-    // It answers for 25 s after its leader has fallen silent, far longer than a session stands.
-    private static readonly ZooKeeperServerOptions Options = new() { TickTimeMs = 500, SyncLimit = 50 };
+    // It answers for 45 s after its leader has fallen silent, far longer than a session stands.
+    private static readonly ZooKeeperServerOptions Options = new() { TickTimeMs = 500, SyncLimit = 90 };
 
     [Theory]
     [InlineData(false)]

@@ -10,7 +10,7 @@ internal static class StoredZnodes
 {
     public static async Task<IReadOnlyList<string>> ReadAsync(ITransport transport)
     {
-        var options = new CoordinationClientOptions();
+        var options = new CoordinationClientOptions { SessionTimeout = TimeSpan.FromSeconds(40) };
         options.Auth.Add(new AuthCredentials(Credential.Super.Scheme, Encoding.UTF8.GetBytes(Credential.Super.Text)));
         await using CoordinationClient client = await CoordinationClient.ConnectAsync(transport, options);
         var lines = new List<string>();

@@ -59,9 +59,6 @@ public sealed class ZooKeeperImportTests : IDisposable
     {
         await using ZooKeeperServer server = await StartAsync();
         await FillAndKillAsync(server);
-        string newest = FilesOf(server, "log.")[^1];
-        if (File.ReadAllBytes(newest).AsSpan().LastIndexOfAnyExcept((byte)0) < 16)
-            File.Delete(newest); // The server was killed before it wrote more than the header.
         string log = FilesOf(server, "log.")[^1];
         byte[] bytes = File.ReadAllBytes(log);
         bytes[50] ^= 1;
@@ -106,6 +103,9 @@ public sealed class ZooKeeperImportTests : IDisposable
         await using ZooKeeperFilling filling = await ZooKeeperFilling.BeginAsync(TransportOf(server));
         await filling.PassAsync();
         await server.KillAsync();
+        string newest = FilesOf(server, "log.")[^1];
+        if (File.ReadAllBytes(newest).AsSpan().LastIndexOfAnyExcept((byte)0) < 16)
+            File.Delete(newest); // The server was killed before it wrote more than the header.
         return filling.Ticket;
     }
 

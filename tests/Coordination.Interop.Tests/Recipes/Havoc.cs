@@ -1,3 +1,4 @@
+using Coordination.Interop.Tests.Tcp;
 using Coordination.Transports.Tcp.Client;
 
 namespace Coordination.Interop.Tests.Recipes;
@@ -44,8 +45,8 @@ internal sealed class Havoc(int seed, Func<int, RecipeProcess> start)
     /// </summary>
     public static async Task WaitUntilNobodyIsLeftAsync(string server, string path)
     {
-        await using CoordinationClient client =
-            await CoordinationClient.ConnectAsync(new TcpTransport(ConnectionString.Parse(server)));
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+            new TcpTransport(ConnectionString.Parse(server)), RealZooKeeper.Patient);
         using var late = new CancellationTokenSource(Patience, TimeProvider.System);
         try
         {
@@ -65,8 +66,8 @@ internal sealed class Havoc(int seed, Func<int, RecipeProcess> start)
     /// <summary>Who stands in line below a path, as one server has it.</summary>
     public static async Task<string[]> WhoIsLeftAsync(string server, string path)
     {
-        await using CoordinationClient client =
-            await CoordinationClient.ConnectAsync(new TcpTransport(ConnectionString.Parse(server)));
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+            new TcpTransport(ConnectionString.Parse(server)), RealZooKeeper.Patient);
         return await WhoIsLeftAsync(client, path);
     }
 

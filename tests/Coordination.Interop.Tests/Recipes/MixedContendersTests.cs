@@ -119,6 +119,7 @@ public sealed class MixedContendersTests(RealZooKeeper real) : IClassFixture<Rea
         [
             RecipeProcess.AssemblyPath, "lock", "--connect", server, "--path", path, "--mode", mode,
             "--hold-ms", HoldMs, "--gap-ms", "1", "--count", Rounds.ToString(CultureInfo.InvariantCulture),
+            "--session-ms", "40000",
         ],
         mode == "read");
 

@@ -91,8 +91,8 @@ public sealed class QueueHarnessTests(RealZooKeeper real) : IClassFixture<RealZo
 
     private static async Task WaitUntilEmptyAsync(string server)
     {
-        await using CoordinationClient client =
-            await CoordinationClient.ConnectAsync(new TcpTransport(ConnectionString.Parse(server)));
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+            new TcpTransport(ConnectionString.Parse(server)), RealZooKeeper.Patient);
         using var late = new CancellationTokenSource(Patience, TimeProvider.System);
         int least = int.MaxValue;
         await foreach (WatchEvent _ in client.WatchAsync(Path, new() { Recursive = true }, late.Token))

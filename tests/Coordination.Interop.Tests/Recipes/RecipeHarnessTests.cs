@@ -131,8 +131,8 @@ public sealed class RecipeHarnessTests(RealZooKeeper real) : IClassFixture<RealZ
         int counted = havoc.Processes.Sum(process => process.Lines.Count(line => line.Event == "guarded"));
         if (counted == 0)
             return;
-        await using CoordinationClient client =
-            await CoordinationClient.ConnectAsync(new TcpTransport(ConnectionString.Parse(server)));
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+            new TcpTransport(ConnectionString.Parse(server)), RealZooKeeper.Patient);
         ZNode counter = await client.GetAsync("/counter");
         int value = int.Parse(counter.Data.Span, NumberStyles.None, CultureInfo.InvariantCulture);
         int unsure = havoc.Processes.Count(process => process.StoppedAt is not null)

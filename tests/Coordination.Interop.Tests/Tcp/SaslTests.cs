@@ -134,7 +134,8 @@ public sealed class SaslTests
     private static ValueTask<CoordinationClient> ConnectAsync(string server, string user, string password)
     {
         var options = new TcpClientOptions { Sasl = new SaslCredentials(user, password) };
-        return CoordinationClient.ConnectAsync(new TcpTransport(ConnectionString.Parse(server), options));
+        return CoordinationClient.ConnectAsync(
+            new TcpTransport(ConnectionString.Parse(server), options), RealZooKeeper.Patient);
     }
 
     private static Task<(string Output, string Errors)> RunCliAsync(

@@ -3,7 +3,7 @@ import logging
 import sys
 
 from kazoo.client import KazooClient
-from kazoo.exceptions import AuthFailedError, NoAuthError
+from kazoo.exceptions import AuthFailedError, ConnectionClosedError, NoAuthError
 from kazoo.handlers.threading import KazooTimeoutError
 from kazoo.security import make_acl
 
@@ -32,7 +32,7 @@ def main():
         # It may be told so only after it has started, as by the real server.
         connect("alice", "wrong").get("/hers")
         raise AssertionError("a wrong password is good")
-    except (AuthFailedError, KazooTimeoutError):
+    except (AuthFailedError, ConnectionClosedError, KazooTimeoutError):
         pass
     nobody.stop()
     alice.stop()

@@ -16,7 +16,7 @@ logging.disable(logging.CRITICAL)
 
 
 def connect():
-    client = KazooClient(sys.argv[1])
+    client = KazooClient(sys.argv[1], timeout=40)
     client.start(timeout=PATIENCE)
     return client
 

@@ -109,7 +109,7 @@ public sealed class TlsInteropTests : IAsyncLifetime
     private async Task<AuthId> CreateOwnAsync(string server, X509Certificate2 certificate)
     {
         await using CoordinationClient client =
-            await CoordinationClient.ConnectAsync(Transport(server, certificate));
+            await CoordinationClient.ConnectAsync(Transport(server, certificate), RealZooKeeper.Patient);
         await client.CreateAsync("/own", new byte[100_000], options: new CreateOptions { Acl = Acl.CreatorAll });
         AuthId id = (await client.GetAclAsync("/own")).Acl.Single().Id;
         Assert.Equal(100_000, (await client.GetAsync("/own")).Data.Length);

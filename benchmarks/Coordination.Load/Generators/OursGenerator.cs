@@ -24,7 +24,7 @@ internal sealed class OursGenerator(LoadPlan plan)
         var generator = new OursGenerator(plan);
         var clients = new List<CoordinationClient>();
 
-        // As long as that of the raw client: a server that stalls is slow, and has not failed.
+        // The session is as long as the raw client's, so a stall of the server is no failure.
         var options = new CoordinationClientOptions { SessionTimeout = TimeSpan.FromSeconds(40) };
         try
         {

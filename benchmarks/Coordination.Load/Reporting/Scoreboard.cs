@@ -96,7 +96,7 @@ internal sealed class Scoreboard(string comparison, string ours, string? best = 
         json.WriteNumber("ours", Median(own));
         json.WriteNumber("theirs", Median(theirs));
         json.WriteNumber("rounds", own.Count);
-        if (Median(theirs) != 0) // JSON has no number for the ratio with one who has done nothing.
+        if (Median(theirs) != 0) // JSON has no number for a division by zero.
             json.WriteNumber("ratio", Math.Round(Median(own) / Median(theirs), 3));
     }
 

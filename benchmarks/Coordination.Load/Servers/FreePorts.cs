@@ -4,12 +4,12 @@ using System.Net.NetworkInformation;
 namespace Coordination.Load.Servers;
 
 /// <summary>
-/// Free ports below those that systems hand out. A Java server binds its port seconds after its start, and no other
-/// program must get that port meanwhile: it would get the load too.
+/// Free ports below those that systems hand out. A Java server binds its port seconds after its start. If another
+/// program got the port meanwhile, it would get the load too.
 /// </summary>
 internal static class FreePorts
 {
-    /// <summary>Returns different ones.</summary>
+    /// <summary>Returns distinct free ports.</summary>
     public static int[] Draw(int count)
     {
         IPEndPoint[] taken = IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners();

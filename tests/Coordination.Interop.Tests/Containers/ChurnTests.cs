@@ -17,7 +17,9 @@ public sealed class ChurnTests
         await using AgentLab lab = await AgentLab.StartForSlowTestAsync(scale: 3);
 
         await Task.WhenAll(Enumerable.Range(0, WorkerCount).Select(worker => ChangeAsync(lab.Engine, worker)));
-        await lab.Engine.RunAsync(TestImage.SpecOf("last")); // The same list may have shown before a restart.
+
+        // The tree may have shown the final list before a restart. A last container makes the list unique.
+        await lab.Engine.RunAsync(TestImage.SpecOf("last"));
         string[] listed =
         [
             .. (await lab.Engine.Client.ListAsync()).Select(one => $"{one.Id} {one.Name} {StateOf(one)}")

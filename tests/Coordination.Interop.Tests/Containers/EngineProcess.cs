@@ -177,7 +177,7 @@ internal sealed class EngineProcess : IAsyncDisposable
         IReadOnlyList<ContainerSummary> left =
             await Client.ListAsync(new ContainerFilter { IncludesStopped = true });
 
-        // Each request has a time limit, so they do not all wait in the engine.
+        // Each request has a time limit, so only a few are sent at once.
         await Parallel.ForEachAsync(
             left, new ParallelOptions { MaxDegreeOfParallelism = 8 },
             async (one, token) => await Client.RemoveAsync(one.Id, force: true, token));

@@ -76,10 +76,10 @@ public sealed class MiniClusterTests
             await cluster.WaitForAsync(AllAnswer);
             await cluster.WaitForAsync("The service is removed, and its containers are gone.");
         }
-        catch (TimeoutException silence)
+        catch (Exception stuck) when (stuck is TimeoutException or InvalidOperationException)
         {
             IEnumerable<string> logs = engines.Select(static engine => $"{engine.Address}:\n{engine.LogTail}");
-            Assert.Fail($"{silence.Message}\n{string.Join('\n', logs)}");
+            Assert.Fail($"{stuck.Message}\n{string.Join('\n', logs)}");
         }
 
         Assert.Equal(0, await cluster.WaitForExitAsync());

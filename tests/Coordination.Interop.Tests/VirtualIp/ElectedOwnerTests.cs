@@ -58,18 +58,18 @@ public sealed class ElectedOwnerTests
         await using LabProcess second = lab.StartOurs(2, arguments);
         await second.WaitForAsync(StateLines.OursListens);
 
+        // A process that is frozen within a renewal puts the address back for a moment when it wakes.
+        await owners.WaitForRenewalAsync();
         await (freezes ? first.FreezeAsync() : first.KillAsync());
         await second.WaitForAsync(StateLines.OursOwns);
+        if (freezes)
+        {
+            await first.ThawAsync();
+            await first.WaitForAsync(StateLines.OursListens);
+        }
+
         await owners.CatchUpAsync();
         Assert.Equal(1, owners.MostOwners);
-        if (!freezes)
-            return;
-
-        // If it was frozen within a renewal of the address, it puts the address back for a moment.
-        await first.ThawAsync();
-        await first.WaitForAsync(StateLines.OursListens);
-        await owners.CatchUpAsync();
-        await owners.WaitForAsync(2);
     }
 
     private static async Task<LabNetwork> ConnectToServerAsync(Lab lab)

@@ -9,36 +9,31 @@ internal sealed class LabProcess(Process process) : IAsyncDisposable
 {
     private readonly StringBuilder _read = new();
 
-    /// <summary>The longest wait for a line, or for its end.</summary>
+    /// <summary>The longest wait for a line, or for the end of the process.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Reads the next line.</summary>
-    public async Task<string> ReadAsync()
-    {
-        try
-        {
-            if (await process.StandardOutput.ReadLineAsync().WaitAsync(Patience, TimeProvider.System) is { } line)
-            {
-                _read.AppendLine(line);
-                return line;
-            }
-        }
-        catch (TimeoutException)
-        {
-            throw new TimeoutException($"It has said nothing for {Patience}, after:\n{_read}");
-        }
-
-        throw new InvalidOperationException($"It has ended, after:\n{_read}");
-    }
+    public Task<string> ReadAsync() => WaitForAsync("");
 
     /// <summary>Reads until a line contains a text, and returns that line.</summary>
     public async Task<string> WaitForAsync(string text)
     {
-        string line;
-        do
-            line = await ReadAsync();
-        while (!line.Contains(text, StringComparison.Ordinal));
-        return line;
+        using var late = new CancellationTokenSource(Patience, TimeProvider.System);
+        try
+        {
+            while (await process.StandardOutput.ReadLineAsync().WaitAsync(late.Token) is { } line)
+            {
+                _read.AppendLine(line);
+                if (line.Contains(text, StringComparison.Ordinal))
+                    return line;
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            throw new TimeoutException($"No line with '{text}' has come within {Patience}, after:\n{_read}");
+        }
+
+        throw new InvalidOperationException($"It has ended, after:\n{_read}");
     }
 
     /// <summary>
@@ -87,7 +82,7 @@ internal sealed class LabProcess(Process process) : IAsyncDisposable
         return await WaitForExitAsync();
     }
 
-    /// <summary>Returns its exit code.</summary>
+    /// <summary>Waits until it ends, and returns its exit code.</summary>
     public async Task<int> WaitForExitAsync()
     {
         await process.WaitForExitAsync().WaitAsync(Patience, TimeProvider.System);

@@ -67,6 +67,15 @@ internal sealed partial class OwnerWatch : IAsyncDisposable
         while (!line.Contains(Mark, StringComparison.Ordinal));
     }
 
+    /// <summary>Waits until an owner has just renewed the lifetime of the address.</summary>
+    public async Task WaitForRenewalAsync()
+    {
+        await CatchUpAsync();
+        DateTime before = ChangedAt;
+        while (ChangedAt == before)
+            await ReadAsync();
+    }
+
     public ValueTask DisposeAsync() => _kernel.DisposeAsync();
 
     /// <summary>An address that host 3 gets for a moment, to find the place in the output.</summary>

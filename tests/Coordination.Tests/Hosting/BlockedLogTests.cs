@@ -16,6 +16,8 @@ public sealed class BlockedLogTests : IAsyncDisposable
     private const int Interrupted = 7615;
 
     private readonly InMemoryEnsemble _ensemble = InMemoryEnsemble.Start();
+    private readonly TaskCompletionSource _leads = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _handles = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -49,28 +51,26 @@ public sealed class BlockedLogTests : IAsyncDisposable
     }
 
     [Fact]
-    public Task A_healthy_log_has_the_lines_of_an_overdue_stop_in_order_when_it_returns() =>
-        SecondChance.RunAsync(async () =>
-        {
-            using var log = new RecordingLogger();
-            using IHost host = await StartAsync(log, static _ => new TaskCompletionSource().Task);
+    public async Task A_healthy_log_has_the_lines_of_an_overdue_stop_in_order_when_it_returns()
+    {
+        using var log = new RecordingLogger();
+        using IHost host = await StartAsync(log, static _ => new TaskCompletionSource().Task);
 
-            await host.StopAsync(new CancellationToken(canceled: true));
+        await host.StopAsync(new CancellationToken(canceled: true));
 
-            Assert.Equal([ConsumerGoesOn, WorkGoesOn, Closing], LinesOfStop(log));
-        });
+        Assert.Equal([ConsumerGoesOn, WorkGoesOn, Closing], LinesOfStop(log));
+    }
 
     [Fact]
-    public Task A_healthy_log_has_the_line_about_an_interrupted_item_before_the_session_closes() =>
-        SecondChance.RunAsync(async () =>
-        {
-            using var log = new RecordingLogger();
-            using IHost host = await StartAsync(log, static ends => new TaskCompletionSource().Task.WaitAsync(ends));
+    public async Task A_healthy_log_has_the_line_about_an_interrupted_item_before_the_session_closes()
+    {
+        using var log = new RecordingLogger();
+        using IHost host = await StartAsync(log, static ends => new TaskCompletionSource().Task.WaitAsync(ends));
 
-            await host.StopAsync(Stop);
+        await host.StopAsync(Stop);
 
-            Assert.Equal([Interrupted, Closing], LinesOfStop(log));
-        });
+        Assert.Equal([Interrupted, Closing], LinesOfStop(log));
+    }
 
     private static IEnumerable<int> LinesOfStop(RecordingLogger log) => log.Lines
         .Select(static line => line.Id)
@@ -79,20 +79,18 @@ public sealed class BlockedLogTests : IAsyncDisposable
     /// <summary>Starts a host that does the work both as a leader and for an item.</summary>
     private async Task<IHost> StartAsync(ILoggerFactory log, Func<CancellationToken, Task> work)
     {
-        var leads = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var handles = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         HostApplicationBuilder builder = Hosts.Builder();
         builder.Services.AddSingleton(log)
             .Configure<HostOptions>(static options => options.ShutdownTimeout = Timeout.InfiniteTimeSpan);
         builder.AddCoordination(c => c.UseInMemory(_ensemble));
-        builder.Services.RunOnLeaderEvery("/report", TimeSpan.FromHours(1), (_, ends) => BeginAsync(leads, ends));
+        builder.Services.RunOnLeaderEvery("/report", TimeSpan.FromHours(1), (_, ends) => BeginAsync(_leads, ends));
         builder.Services.AddQueueConsumer(
-            "/queue", (_, _, ends) => BeginAsync(handles, ends),
+            "/queue", (_, _, ends) => BeginAsync(_handles, ends),
             static options => options.FinishTimeout = TimeSpan.Zero);
         IHost host = builder.Build();
         await host.StartAsync(Stop);
         await host.Services.GetRequiredService<ICoordinationClient>().Queue("/queue").PutAsync("a", Stop);
-        await Task.WhenAll(leads.Task, handles.Task).WaitAsync(Stop);
+        await Task.WhenAll(_leads.Task, _handles.Task).WaitAsync(Stop);
         return host;
 
         Task BeginAsync(TaskCompletionSource begun, CancellationToken ends)

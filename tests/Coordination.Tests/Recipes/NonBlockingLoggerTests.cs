@@ -10,7 +10,7 @@ namespace Coordination.Tests.Recipes;
 public sealed class NonBlockingLoggerTests
 {
     [Fact]
-    public Task A_flush_ends_when_all_lines_are_written_in_order() => SecondChance.RunAsync(async () =>
+    public async Task A_flush_ends_when_all_lines_are_written_in_order()
     {
         using var log = new RecordingLogger();
         var logger = new NonBlockingLogger(log, TimeProvider.System);
@@ -20,7 +20,7 @@ public sealed class NonBlockingLoggerTests
         await logger.FlushAsync();
 
         Assert.Equal(Enumerable.Range(0, 100), log.Lines.Select(static line => line.Id));
-    });
+    }
 
     [Fact]
     public async Task A_flush_gives_up_on_a_logger_that_blocks_although_the_clock_stands_still()
@@ -34,7 +34,7 @@ public sealed class NonBlockingLoggerTests
     }
 
     [Fact]
-    public Task A_line_keeps_the_scope_of_its_caller() => SecondChance.RunAsync(async () =>
+    public async Task A_line_keeps_the_scope_of_its_caller()
     {
         var scope = new AsyncLocal<string> { Value = "order 7" };
         string? seen = null;
@@ -45,7 +45,7 @@ public sealed class NonBlockingLoggerTests
         await logger.FlushAsync();
 
         Assert.Equal("order 7", seen);
-    });
+    }
 
     [Fact]
     public void A_simulation_writes_at_once_and_waits_for_nothing()

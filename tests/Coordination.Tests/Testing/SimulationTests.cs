@@ -286,10 +286,10 @@ public sealed class SimulationTests
     }
 
     [Fact]
-    public Task If_other_code_may_hold_the_lock_the_watchdog_says_so() => SecondChance.RunAsync(async () =>
+    public async Task If_other_code_may_hold_the_lock_the_watchdog_says_so()
     {
         using var never = new ManualResetEventSlim();
-        var options = new SimulationOptions { RealTimeLimit = TimeSpan.FromMilliseconds(200) };
+        var options = new SimulationOptions { RealTimeLimit = TimeSpan.FromSeconds(2) }; // The holder begins before.
 
         var failure = await FailAsync(1, async simulation =>
         {
@@ -304,7 +304,7 @@ public sealed class SimulationTests
         never.Set();
 
         Assert.Contains("inside a lock that this item wants", failure.Reason);
-    });
+    }
 
     [Fact]
     public async Task A_sweep_reports_every_seed_in_order_and_fails_with_the_seed_that_failed()

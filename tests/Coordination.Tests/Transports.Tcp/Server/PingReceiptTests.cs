@@ -65,7 +65,7 @@ public sealed class PingReceiptTests : IAsyncDisposable, IConnectionSink
         connection.Send(new RequestHeader(most + 1, 0), new PingRequest());
         connection.Send(new RequestHeader(most + 2, 0), Write);
         ServerConnection served = Assert.Single(_server.Connections);
-        // It also pauses when its turn is over.
+        // The connection also stops reading when its turn is over.
         while (served.Outstanding <= most || (served.IsReading && served.Outstanding == most + 1))
             await Task.Yield();
 

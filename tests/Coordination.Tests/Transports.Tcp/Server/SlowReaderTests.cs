@@ -119,7 +119,8 @@ public sealed class SlowReaderTests
 
         Task asking = AskAsync(client);
         ServerConnection connection = server.Connections.Single();
-        while (connection.IsReading || connection.Outstanding < 10) // It also pauses when its turn is over.
+        // The connection also stops reading when its turn is over.
+        while (connection.IsReading || connection.Outstanding < 10)
             await Task.Yield();
         Assert.Equal(10, connection.Outstanding);
 

@@ -179,11 +179,12 @@ public sealed class TcpBalancerTests : IDisposable
         await draining;
 
         // A process that another test is starting has a copy of the listener for a moment.
-        await Assert.ThrowsAsync<SocketException>(async () =>
+        var refused = await Assert.ThrowsAsync<SocketException>(async () =>
         {
             while (true)
                 (await balancer.ConnectAsync()).Dispose();
         });
+        Assert.True(refused.SocketErrorCode is SocketError.ConnectionRefused or SocketError.ConnectionReset);
     }
 
     [Fact]

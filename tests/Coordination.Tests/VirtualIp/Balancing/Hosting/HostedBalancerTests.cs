@@ -84,15 +84,14 @@ public sealed class HostedBalancerTests
     }
 
     [Fact]
-    public Task A_healthy_log_has_the_last_line_of_a_balancer_when_the_host_has_stopped() =>
-        SecondChance.RunAsync(async () =>
-        {
-            using var log = new RecordingLogger();
+    public async Task A_healthy_log_has_the_last_line_of_a_balancer_when_the_host_has_stopped()
+    {
+        using var log = new RecordingLogger();
 
-            await StartAndStopAsync(log);
+        await StartAndStopAsync(log);
 
-            Assert.Equal(BalancerEventIds.Stopped, log.Lines.Last().Id);
-        });
+        Assert.Equal(BalancerEventIds.Stopped, log.Lines.Last().Id);
+    }
 
     [Fact]
     public async Task Options_out_of_range_stop_the_start()

@@ -1,4 +1,3 @@
-using Coordination.Interop.Tests.Tcp;
 using Coordination.Interop.Tests.VirtualIp;
 using Coordination.Recipes.Containers.Engines;
 using Coordination.Tests.Samples;
@@ -10,31 +9,23 @@ public sealed class MiniClusterTests
 {
     private const string AllAnswer = "Behind the balancer: web-1, web-2, web-3, web-4, web-5.";
 
-    private static readonly int[] Hosts = [1, 2, 3];
-
     [Fact]
     public async Task A_service_grows_outlives_a_host_and_shrinks_on_three_engines()
     {
         TestScale.SkipIfQuick();
         await using RegistryProcess registry = await RegistryProcess.StartAsync();
-        var engines = new List<EngineProcess>();
-        try
-        {
-            foreach (int host in Hosts)
-                engines.Add(await StartAsync(host));
+        await using ContainerBridge bridge1 = await ContainerBridge.CreateAsync();
+        await using ContainerBridge bridge2 = await ContainerBridge.CreateAsync();
+        await using ContainerBridge bridge3 = await ContainerBridge.CreateAsync();
+        await using EngineProcess engine1 = await StartAsync(host: 1, bridge1);
+        await using EngineProcess engine2 = await StartAsync(host: 2, bridge2);
+        await using EngineProcess engine3 = await StartAsync(host: 3, bridge3);
+        EngineProcess[] engines = [engine1, engine2, engine3];
 
-            await PlayAsync(engines, registry);
+        await PlayAsync(engines, registry);
 
-            foreach (EngineProcess engine in engines)
-                Assert.Empty(await engine.Client.ListAsync(new ContainerFilter { IncludesStopped = true }));
-        }
-        finally
-        {
-            foreach (EngineProcess engine in engines)
-                await engine.DisposeAsync();
-            foreach (int host in Hosts)
-                await OtherProgram.RunAsync("ip", ["link", "delete", BridgeOf(host)]);
-        }
+        foreach (EngineProcess engine in engines)
+            Assert.Empty(await engine.Client.ListAsync(new ContainerFilter { IncludesStopped = true }));
     }
 
     [Fact]
@@ -59,7 +50,7 @@ public sealed class MiniClusterTests
         await cluster.WaitForAsync("The service is removed, and its containers are gone.");
     }
 
-    private static async Task PlayAsync(List<EngineProcess> engines, RegistryProcess registry)
+    private static async Task PlayAsync(EngineProcess[] engines, RegistryProcess registry)
     {
         await using var cluster = new LabProcess(SampleRun.StartBy(
             "sh", ["-c", "exec \"$0\" \"$@\" 2>&1"], "MiniCluster",
@@ -87,16 +78,6 @@ public sealed class MiniClusterTests
 
     /// <summary>Starts the engine of a host. Its containers have a network, and its ports an address of their own.
     /// </summary>
-    private static async Task<EngineProcess> StartAsync(int host)
-    {
-        string bridge = BridgeOf(host);
-        (int ExitCode, string Output, string Errors)? made =
-            await OtherProgram.RunAsync("ip", ["link", "add", bridge, "type", "bridge"]);
-        Counterpart.Require(made?.ExitCode == 0 ? null : $"no bridge can be made here: {made?.Errors.Trim()}.");
-        await OtherProgram.RunAsync("ip", ["address", "add", $"10.96.{host}.1/24", "dev", bridge]);
-        await OtherProgram.RunAsync("ip", ["link", "set", bridge, "up"]);
-        return await EngineProcess.StartAsync("--bridge", bridge, "--ip", $"127.0.0.{host + 1}");
-    }
-
-    private static string BridgeOf(int host) => $"mini{Environment.ProcessId}-{host}";
+    private static Task<EngineProcess> StartAsync(int host, ContainerBridge bridge) =>
+        EngineProcess.StartAsync("--bridge", bridge.Name, "--ip", $"127.0.0.{host + 1}");
 }

@@ -42,16 +42,21 @@ internal static class QuickRun
 
     private static async Task UniformAsync()
     {
-        var uniform = new UniformReads();
-        await uniform.SetupAsync();
-        await MeasureAsync("get, uniform over 1 M", 1_500_000, UniformReads.ReadsPerCall, uniform.GetAsync);
-        await uniform.CleanupAsync();
+        await ReadAsync("get, uniform over 1 M", 1_500_000, new UniformReads());
         var bare = new BareReads();
         await MeasureAsync("the same without the library: path, index, record", 0, UniformReads.ReadsPerCall, () =>
         {
             bare.Read();
             return Task.CompletedTask;
         });
+        await ReadAsync("get, uniform over 1 M, with the paths at hand", 0, new UniformReads { HasPathsAtHand = true });
+
+        static async Task ReadAsync(string name, double bar, UniformReads uniform)
+        {
+            await uniform.SetupAsync();
+            await MeasureAsync(name, bar, UniformReads.ReadsPerCall, uniform.GetAsync);
+            await uniform.CleanupAsync();
+        }
     }
 
     private static async Task CreateAsync()

@@ -12,11 +12,20 @@ public class UniformReads
     private ZPath[] _paths = [];
     private int _next;
 
+    /// <summary>
+    /// Whether the texts of the paths lie in the order of their use. They are then in the processor's cache, as a path
+    /// is that an application has just made. Otherwise each read first waits for its path.
+    /// </summary>
+    [Params(false, true)]
+    public bool HasPathsAtHand { get; set; }
+
     [GlobalSetup]
     public async Task SetupAsync()
     {
         _world = await World.FullAsync();
         _paths = _world.Shuffled(World.ZnodeCount);
+        if (HasPathsAtHand)
+            _paths = [.. _paths.Select(static path => ZPath.Parse(new string(path.Value)))];
     }
 
     [GlobalCleanup]

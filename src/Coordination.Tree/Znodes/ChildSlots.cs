@@ -3,10 +3,10 @@ using System.Runtime.Intrinsics.X86;
 
 namespace Coordination.Tree.Znodes;
 
-/// <summary>The slots of children: an open-addressed hash table.</summary>
+/// <summary>The entries of children: an open-addressed hash table.</summary>
 /// <remarks>
-/// An entry has the upper half of the child's path hash beside its slot. So a search reads a znode only if it is very
-/// likely the right one, and the table grows without reading any.
+/// An entry has the upper half of the child's path hash beside its <see cref="ZnodeAddress"/>. So a search reads a
+/// znode only if it is very likely the right one, and the table grows without reading any.
 /// </remarks>
 internal struct ChildSlots
 {
@@ -18,8 +18,8 @@ internal struct ChildSlots
     /// <summary>An entry with an equal hash counts as this many steps, as a search reads its znode.</summary>
     private const int StepsPerEqualHash = 128;
 
-    // The upper half of an entry is the upper half of the path hash, and the lower half is the slot. The root has slot
-    // 0 and is never a child, so 0 marks a free entry.
+    // The upper half of an entry is the upper half of the path hash, and the lower half is the address. That of the
+    // root is 0, so 0 marks a free entry.
     private ulong[] _entries;
 
     // The length of the array. With it a search need not wait for the beginning of the array before it asks the memory
@@ -45,10 +45,12 @@ internal struct ChildSlots
     /// <summary>All entries; 0 for the free ones.</summary>
     public readonly ReadOnlySpan<ulong> Entries => _entries;
 
-    public static ulong EntryOf(Znode child, int slot) => (child.PathHash >> 32 << 32) | (uint)slot;
+    public static ulong EntryOf(Znode child) => (child.PathHash >> 32 << 32) | ZnodeAddress.Of(child).Value;
 
-    /// <summary>Returns the slot of a child; 0 if there is none with this name.</summary>
-    public readonly int Find(ZnodeSlots slots, ulong pathHash, ReadOnlySpan<char> name, out Znode? child)
+    public static ZnodeAddress AddressIn(ulong entry) => new((uint)entry);
+
+    /// <summary>Returns a child; <see cref="Znode.IsNone"/> if there is none with this name.</summary>
+    public readonly Znode Find(ZnodeAddresses znodes, ulong pathHash, ReadOnlySpan<char> name)
     {
         ulong[] entries = _entries;
         uint tag = (uint)(pathHash >> 32);
@@ -56,34 +58,28 @@ internal struct ChildSlots
         {
             ulong entry = entries[i];
             if (entry == 0)
-                break;
+                return default;
             if ((uint)(entry >> 32) != tag)
                 continue;
 
-            Znode candidate = slots[(int)(uint)entry];
+            Znode candidate = znodes[AddressIn(entry)];
             candidate.FetchAhead(); // Its data too, while the names are compared.
-            if (candidate.PathHash != pathHash || !candidate.IsNamed(name))
-                continue;
-
-            child = candidate;
-            return (int)(uint)entry;
+            if (candidate.PathHash == pathHash && candidate.IsNamed(name))
+                return candidate;
         }
-
-        child = null;
-        return 0;
     }
 
     /// <summary>Reads where a search begins, for <see cref="LookAhead"/>. The result has no meaning.</summary>
     public readonly int Touch(ulong pathHash) => (int)_entries[Home((uint)(pathHash >> 32), _capacity)];
 
-    /// <summary>Returns the slot of a child that very likely has this hash; 0 if none has. It reads no znode.</summary>
-    public readonly int Guess(ulong pathHash)
+    /// <summary>Returns a child that very likely has this hash; the root if none has. It reads no znode.</summary>
+    public readonly ZnodeAddress Guess(ulong pathHash)
     {
         ulong[] entries = _entries;
         int i = Home((uint)(pathHash >> 32), entries.Length);
         while (entries[i] != 0 && entries[i] >> 32 != pathHash >> 32)
             i = Next(i, entries.Length);
-        return (int)(uint)entries[i];
+        return AddressIn(entries[i]);
     }
 
     /// <summary>Asks the processor to fetch the place of an entry, and does not wait for it.</summary>
@@ -109,16 +105,16 @@ internal struct ChildSlots
 
     /// <summary>Adds a child. Returns false if there is already one with this name.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public bool TryAdd(ZnodeSlots slots, Znode child, int slot)
+    public bool TryAdd(ZnodeAddresses znodes, Znode child)
     {
         MakeRoom();
         ulong[] entries = _entries;
-        ulong added = EntryOf(child, slot);
+        ulong added = EntryOf(child);
         int i = Home((uint)(added >> 32), entries.Length);
         long steps = 0;
         for (; entries[i] != 0; i = Next(i, entries.Length))
         {
-            if (entries[i] >> 32 == added >> 32 && slots[(int)(uint)entries[i]].IsNamedAs(child))
+            if (entries[i] >> 32 == added >> 32 && znodes[AddressIn(entries[i])].IsNamedAs(child))
                 return false;
             steps += StepsPast(entries[i], added);
         }
@@ -129,29 +125,41 @@ internal struct ChildSlots
         return true;
     }
 
+    /// <summary>Replaces an entry, which must be in the table, by another one of the same child.</summary>
+    public readonly void Replace(ulong entry, ulong next) => _entries[IndexOf(entry)] = next;
+
     /// <summary>Removes an entry, which must be in the table.</summary>
     public void Remove(ulong entry)
     {
         ulong[] entries = _entries;
-        int hole = Home((uint)(entry >> 32), entries.Length);
-        while (entries[hole] != entry)
-            hole = Next(hole, entries.Length);
-
-        CloseHole(entries, hole);
+        CloseHole(entries, IndexOf(entry));
         Count--;
         if (entries.Length > SmallestCapacity && Count * 5 < entries.Length)
             Resize(Math.Max(SmallestCapacity, Count * 2));
     }
 
     /// <summary>Copies the slots of all children, in no particular order.</summary>
-    public readonly void CopyTo(Span<int> slots)
+    public readonly void CopyTo(ZnodeAddresses znodes, Span<int> slots)
     {
         int written = 0;
         foreach (ulong entry in _entries)
         {
             if (entry != 0)
-                slots[written++] = (int)(uint)entry;
+                slots[written++] = znodes.SlotAt(AddressIn(entry));
         }
+    }
+
+    private readonly int IndexOf(ulong entry)
+    {
+        ulong[] entries = _entries;
+        int i = Home((uint)(entry >> 32), entries.Length);
+        for (; entries[i] != entry; i = Next(i, entries.Length))
+        {
+            if (entries[i] == 0)
+                throw new InvalidOperationException("A znode is not in the table of its parent.");
+        }
+
+        return i;
     }
 
     // Later entries move into the free place, unless that is before the start of their search. So the table needs no

@@ -29,7 +29,7 @@ internal sealed class ChildTable
     private ChildSlots _undivided; // Not used while there are parts.
     private ChildSlots[]? _parts;
     private WaitingChildren? _waiting; // Null unless a child has waited since the table has parts.
-    private Dictionary<string, int>? _overflow; // The slots by name. Null unless a part was crowded.
+    private Dictionary<string, ZnodeAddress>? _overflow; // By name. Null unless a part was crowded.
 
     // The entry of the child with the greatest name, which is in no part. If that child is removed, the
     // greatest name is unknown. The entry is then 0, and each new name needs a search, until the table is empty.
@@ -52,53 +52,65 @@ internal sealed class ChildTable
     /// <summary>The number of children that are not found by their path hashes.</summary>
     public int OverflowCount => _overflow?.Count ?? 0;
 
-    private int GreatestSlot => (int)(uint)_greatest;
+    private ZnodeAddress Greatest => ChildSlots.AddressIn(_greatest);
 
-    /// <summary>Returns the slot of a child; 0 if there is none with this name.</summary>
-    public int Find(ZnodeSlots slots, ulong pathHash, ReadOnlySpan<char> name, out Znode? child)
+    /// <inheritdoc cref="ChildSlots.Find" />
+    public Znode Find(ZnodeAddresses znodes, ulong pathHash, ReadOnlySpan<char> name)
     {
-        if (_greatest >> 32 == pathHash >> 32 && _greatest != 0 && slots[GreatestSlot].IsNamed(name))
-        {
-            child = slots[GreatestSlot];
-            return GreatestSlot;
-        }
+        if (_greatest >> 32 == pathHash >> 32 && _greatest != 0 && znodes[Greatest].IsNamed(name))
+            return znodes[Greatest];
 
         Settle();
-        int slot = PartOf(pathHash).Find(slots, pathHash, name, out child);
-        return slot != 0 || _overflow is null ? slot : FindIn(_overflow, slots, name, out child);
+        Znode child = PartOf(pathHash).Find(znodes, pathHash, name);
+        return !child.IsNone || _overflow is null ? child : FindIn(_overflow, znodes, name);
     }
 
     /// <inheritdoc cref="ChildSlots.Touch" />
     public int Touch(ulong pathHash) => PartOf(pathHash).Touch(pathHash);
 
     /// <inheritdoc cref="ChildSlots.Guess" />
-    public int Guess(ulong pathHash) =>
-        _greatest >> 32 == pathHash >> 32 ? GreatestSlot : PartOf(pathHash).Guess(pathHash);
+    public ZnodeAddress Guess(ulong pathHash) =>
+        _greatest >> 32 == pathHash >> 32 ? Greatest : PartOf(pathHash).Guess(pathHash);
 
     /// <summary>Whether there is a child with this name. A name after all others needs no search.</summary>
-    public bool Has(ZnodeSlots slots, ulong pathHash, ReadOnlySpan<char> name) =>
-        (_greatest == 0 || _overflow is not null || !slots[GreatestSlot].IsBefore(name))
-        && Find(slots, pathHash, name, out _) != 0;
+    public bool Has(ZnodeAddresses znodes, ulong pathHash, ReadOnlySpan<char> name) =>
+        (_greatest == 0 || _overflow is not null || !znodes[Greatest].IsBefore(name))
+        && !Find(znodes, pathHash, name).IsNone;
 
-    /// <summary>Adds a child. Returns false if there is already one with this name.</summary>
+    /// <summary>Adds a child that has its slot. Returns false if there is already one with this name.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public bool TryAdd(ZnodeSlots slots, Znode child, int slot)
+    public bool TryAdd(ZnodeAddresses znodes, Znode child)
     {
-        if (!(_overflow is null ? TryAddByHash(slots, child, slot) : TryAddTo(_overflow, slots, child, slot)))
+        if (!(_overflow is null ? TryAddByHash(znodes, child) : TryAddTo(_overflow, znodes, child)))
             return false;
         Count++;
         NameLength += child.NameLength;
         return true;
     }
 
-    /// <summary>Removes a child, which must be in the table.</summary>
-    public void Remove(Znode child, int slot)
+    /// <summary>Notes the new address of a child, which must be in the table.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)] // Its locals would have to be cleared for each replaced record.
+    public void Replace(Znode child, Znode next)
     {
         Settle();
-        if (slot == GreatestSlot)
+        ulong entry = ChildSlots.EntryOf(child);
+        if (entry == _greatest)
+            _greatest = ChildSlots.EntryOf(next);
+        else if (_overflow?.ContainsKey(next.NameText) == true)
+            _overflow[next.NameText] = ZnodeAddress.Of(next);
+        else
+            PartOf(entry).Replace(entry, ChildSlots.EntryOf(next));
+    }
+
+    /// <summary>Removes a child, which must be in the table.</summary>
+    public void Remove(Znode child)
+    {
+        Settle();
+        ulong entry = ChildSlots.EntryOf(child);
+        if (entry == _greatest)
             _greatest = 0;
         else if (_overflow?.Remove(child.NameText) != true)
-            PartOf(child.PathHash).Remove(ChildSlots.EntryOf(child, slot));
+            PartOf(entry).Remove(entry);
         Count--;
         NameLength -= child.NameLength;
         if (Count == FewestDivided && _parts is not null)
@@ -106,62 +118,61 @@ internal sealed class ChildTable
     }
 
     /// <summary>Copies the slots of all children, in no particular order.</summary>
-    public void CopyTo(Span<int> slots)
+    public void CopyTo(ZnodeAddresses znodes, Span<int> slots)
     {
         Settle();
         if (_greatest != 0)
-            slots[Count - 1] = GreatestSlot;
+            slots[Count - 1] = znodes.SlotAt(Greatest);
         if (_overflow is not null)
         {
-            foreach (int slot in _overflow.Values)
+            foreach (ZnodeAddress address in _overflow.Values)
             {
-                slots[0] = slot;
+                slots[0] = znodes.SlotAt(address);
                 slots = slots[1..];
             }
         }
 
         if (_parts is null)
         {
-            _undivided.CopyTo(slots);
+            _undivided.CopyTo(znodes, slots);
             return;
         }
 
         foreach (ref readonly ChildSlots part in _parts.AsSpan())
         {
-            part.CopyTo(slots);
+            part.CopyTo(znodes, slots);
             slots = slots[part.Count..];
         }
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static int FindIn(
-        Dictionary<string, int> overflow, ZnodeSlots slots, ReadOnlySpan<char> name, out Znode? child)
-    {
-        child = overflow.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(name, out int slot) ? slots[slot] : null;
-        return slot;
-    }
+    private static Znode FindIn(
+        Dictionary<string, ZnodeAddress> overflow, ZnodeAddresses znodes, ReadOnlySpan<char> name) =>
+        overflow.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(name, out ZnodeAddress address)
+            ? znodes[address]
+            : default;
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private bool TryAddTo(Dictionary<string, int> overflow, ZnodeSlots slots, Znode child, int slot)
+    private bool TryAddTo(Dictionary<string, ZnodeAddress> overflow, ZnodeAddresses znodes, Znode child)
     {
         string name = child.NameText;
-        return Find(slots, child.PathHash, name, out _) == 0 && overflow.TryAdd(name, slot);
+        return Find(znodes, child.PathHash, name).IsNone && overflow.TryAdd(name, ZnodeAddress.Of(child));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private bool TryAddByHash(ZnodeSlots slots, Znode child, int slot)
+    private bool TryAddByHash(ZnodeAddresses znodes, Znode child)
     {
         DivideIfLarge();
-        int order = _greatest != 0 ? Znode.CompareNames(child, slots[GreatestSlot]) : Count == 0 ? 1 : -1;
+        int order = _greatest != 0 ? Znode.CompareNames(child, znodes[Greatest]) : Count == 0 ? 1 : -1;
         if (order > 0)
         {
-            ReplaceGreatest(ChildSlots.EntryOf(child, slot));
+            ReplaceGreatest(ChildSlots.EntryOf(child));
             return true;
         }
 
         Settle();
         ref ChildSlots part = ref PartOf(child.PathHash);
-        bool isAdded = order != 0 && part.TryAdd(slots, child, slot);
+        bool isAdded = order != 0 && part.TryAdd(znodes, child);
         OverflowIfCrowded(part);
         return isAdded;
     }

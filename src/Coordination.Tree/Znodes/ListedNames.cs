@@ -5,10 +5,10 @@ namespace Coordination.Tree.Znodes;
 
 /// <summary>Lists children, with a cache of their names by their slots. The cache does not change any result.</summary>
 /// <remarks>
-/// Locks, queues and groups list nearly the same children after each change. A kept name needs neither its record nor a
-/// new string. A name is kept from its second listing on, so one walk through the tree leaves no strings behind.
+/// Locks, queues and groups list nearly the same children after each change. A kept name needs no new string.
+/// A name is kept from its second listing on, so one walk through the tree leaves no strings behind.
 /// </remarks>
-internal sealed class ListedNames(ZnodeSlots slots)
+internal sealed class ListedNames(ZnodeSlots slots, ZnodeAddresses addresses)
 {
     /// <summary>A shorter listing does not use the cache, so most trees have none.</summary>
     public const int FewestChildren = 16;
@@ -30,7 +30,7 @@ internal sealed class ListedNames(ZnodeSlots slots)
             _entries = new Entry[Math.Min(BitOperations.RoundUpToPowerOf2((uint)slots.Length), MostEntries)];
 
         int[] listed = ArrayPool<int>.Shared.Rent(children.Count);
-        children.CopyTo(listed);
+        children.CopyTo(addresses, listed);
         string[] names = new string[children.Count];
         for (int i = 0; i < names.Length; i++)
             names[i] = isCached ? NameIn(listed[i]) : slots[listed[i]].NameText;

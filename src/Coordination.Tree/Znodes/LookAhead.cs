@@ -10,8 +10,9 @@ namespace Coordination.Tree.Znodes;
 /// together. It compares no names: a wrong guess only fetches the wrong znode.
 /// </remarks>
 /// <param name="slots">The znodes.</param>
+/// <param name="znodes">The same by their addresses.</param>
 /// <param name="found">The cache in which each search looks first.</param>
-internal sealed class LookAhead(ZnodeSlots slots, PathCache found) : ILookAhead
+internal sealed class LookAhead(ZnodeSlots slots, ZnodeAddresses znodes, PathCache found) : ILookAhead
 {
     /// <summary>A smaller tree stays in the processor's caches.</summary>
     public const int FewestSlots = 1 << 15;
@@ -69,7 +70,7 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found) : ILookAhead
             return;
 
         ref Search search = ref (_searches ??= new Search[MostPaths])[_count];
-        (search.Slot, search.Names) = (ZnodeStore.RootSlot, 0);
+        (search.Reached, search.Names) = (ZnodeAddress.Root, 0);
         ulong hash = slots[ZnodeStore.RootSlot].PathHash;
         foreach (ReadOnlySpan<char> name in new ZPathSegments(path))
         {
@@ -93,13 +94,13 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found) : ILookAhead
         for (int level = 0; !going.IsEmpty; level++)
         {
             foreach (ref Search search in going)
-                read += slots[search.Slot].Children?.Touch(search.Hashes[level]) ?? 0;
+                read += znodes[search.Reached].Children?.Touch(search.Hashes[level]) ?? 0;
             foreach (ref Search search in going)
-                search.Slot = slots[search.Slot].Children?.Guess(search.Hashes[level]) ?? ZnodeStore.RootSlot;
+                search.Reached = znodes[search.Reached].Children?.Guess(search.Hashes[level]) ?? ZnodeAddress.Root;
             foreach (ref Search search in going)
-                read += slots[search.Slot].Segment;
+                read += znodes[search.Reached].Segment;
             foreach (ref Search search in going)
-                read += slots[search.Slot].Touch();
+                read += znodes[search.Reached].Touch();
             going = KeepGoing(going, level + 1);
         }
 
@@ -111,7 +112,7 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found) : ILookAhead
         int count = searches.Length;
         for (int i = count - 1; i >= 0; i--)
         {
-            bool isLost = searches[i].Slot == ZnodeStore.RootSlot;
+            bool isLost = searches[i].Reached == ZnodeAddress.Root;
             if (!isLost && searches[i].Names > names)
                 continue;
             Arrivals += isLost ? 0 : 1;
@@ -127,7 +128,7 @@ internal sealed class LookAhead(ZnodeSlots slots, PathCache found) : ILookAhead
         public Hashes Hashes; // Of the path up to each name.
         public ulong Whole;
         public int Names;
-        public int Slot; // The slot reached so far. After a step, the root's means that no child was found.
+        public ZnodeAddress Reached; // After a step, the root means that no child was found.
     }
 
     [InlineArray(MostNames)]

@@ -14,8 +14,9 @@ namespace Coordination.Tree.Znodes;
 /// most (Rosenblum and Ousterhout's log-structured file system cleans its segments in this way).</para>
 /// </remarks>
 /// <param name="slots">The znodes. A record is live if its slot refers to it.</param>
-/// <param name="found">The cache that has to follow a record when it moves.</param>
-internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
+/// <param name="addresses">The addresses that have to follow a record when it moves.</param>
+/// <param name="found">The cache that has to follow it too.</param>
+internal sealed class RecordSegments(ZnodeSlots slots, ZnodeAddresses addresses, PathCache found)
 {
     /// <summary>A longer record has an array of its own, so that a read need not copy its data.</summary>
     public const int LongestRecord = 512;
@@ -146,12 +147,14 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
 
         Znode moved = current.CopyTo(Reserve(current.RecordBytes));
         slots.Replace(record.Slot, moved);
+        addresses.OnReplaced(current, moved);
         found.Replace(record.Slot, moved);
     }
 
     private void Drop(Segment segment)
     {
         _segments[segment.Number] = null;
+        addresses.SetSegment(segment.Number, null);
         _closedBytes -= segment.Bytes.Length;
         _closedDeadBytes -= segment.DeadBytes;
         (_emptying, _nextToExamine) = (null, 0);
@@ -190,6 +193,7 @@ internal sealed class RecordSegments(ZnodeSlots slots, PathCache found)
             Array.Resize(ref _segments, 2 * number);
         }
 
+        addresses.SetSegment(number, bytes);
         return _open = _segments[number] = new Segment(number, bytes, slots.Captures)
         {
             AnnouncedBytes = isWorthAnnouncing ? 0 : bytes.Length,

@@ -63,6 +63,9 @@ internal readonly struct Znode
     /// <inheritdoc cref="RecordPlace.Segment" />
     public int Segment => (int)(_place >> 32);
 
+    /// <inheritdoc cref="RecordPlace.Offset" />
+    public int Offset => (int)_place;
+
     /// <summary>The rare fields; null if the znode never needed them.</summary>
     public ZnodeExtension? Extension => _holder as ZnodeExtension;
 
@@ -149,8 +152,6 @@ internal readonly struct Znode
 
     /// <summary>The size of the record in bytes.</summary>
     public int RecordBytes => Header.RecordBytes;
-
-    private int Offset => (int)_place;
 
     // The cast is safe: the constructors allow only the two types. A checked cast to an array is a call.
     private byte[] Bytes

@@ -68,7 +68,7 @@ internal static class ZnodeRelatives
                 continue;
 
             int[] slots = new int[children.Count];
-            children.CopyTo(slots);
+            children.CopyTo(store.Addresses, slots);
             foreach (int slot in slots)
                 waiting.Push(store[slot]);
         }

@@ -29,11 +29,14 @@ internal sealed class ZnodeStore
     {
         _acls = acls;
         _digests = new DigestSum(_slots, acls);
-        Segments = new RecordSegments(_slots, _found);
-        LookAhead = new LookAhead(_slots, _found);
+        Addresses = new ZnodeAddresses(_slots);
+        Segments = new RecordSegments(_slots, Addresses, _found);
+        LookAhead = new LookAhead(_slots, Addresses, _found);
         CachedLookAhead = new CachedLookAhead(_slots, _found, LookAhead);
-        Names = new ListedNames(_slots);
+        Names = new ListedNames(_slots, Addresses);
     }
+
+    public ZnodeAddresses Addresses { get; }
 
     /// <summary>The memory for the records of new znodes. Compact it between two commands.</summary>
     public RecordSegments Segments { get; }
@@ -105,15 +108,13 @@ internal sealed class ZnodeStore
 
     public Znode? FindChild(Znode parent, ulong pathHash, ReadOnlySpan<char> name, out int slot)
     {
-        slot = RootSlot;
-        Znode? child = null;
-        if (parent.Children is { } children)
-            slot = children.Find(_slots, pathHash, name, out child);
-        return child;
+        Znode child = parent.Children is { } children ? children.Find(Addresses, pathHash, name) : default;
+        slot = child.IsNone ? RootSlot : child.Slot;
+        return child.IsNone ? null : child;
     }
 
     public bool HasChild(Znode parent, ulong pathHash, ReadOnlySpan<char> name) =>
-        parent.Children?.Has(_slots, pathHash, name) == true;
+        parent.Children?.Has(Addresses, pathHash, name) == true;
 
     /// <summary>Returns the kept answer to a get of a hot znode that everybody may read; otherwise null.</summary>
     public GetDataResponse? FindOpenAnswer(ZPath path)
@@ -144,7 +145,7 @@ internal sealed class ZnodeStore
     public int Link(Znode znode)
     {
         int slot = _slots.Take(znode);
-        if (!ChildrenOf(znode).TryAdd(_slots, znode, slot))
+        if (!ChildrenOf(znode).TryAdd(Addresses, znode))
             throw new InvalidOperationException($"The name '{znode.NameText}' exists already.");
         CountIn(slot, znode);
         _found.MakeRoomFor(Count);
@@ -160,7 +161,7 @@ internal sealed class ZnodeStore
     public bool TryLink(Znode znode)
     {
         int slot = _slots.Take(znode);
-        if (!ChildrenOf(znode).TryAdd(_slots, znode, slot))
+        if (!ChildrenOf(znode).TryAdd(Addresses, znode))
             return false;
         CountIn(slot, znode);
         _found.MakeRoomFor(Count);
@@ -172,7 +173,7 @@ internal sealed class ZnodeStore
     {
         Znode znode = _slots[slot];
         CountOut(slot, znode);
-        ChildrenOf(znode).Remove(znode, slot);
+        ChildrenOf(znode).Remove(znode);
         _found.Remove(slot, znode);
         Names.Remove(slot);
         _slots.Free(slot);
@@ -186,6 +187,7 @@ internal sealed class ZnodeStore
     public void Replace(int slot, Znode previous, Znode next)
     {
         _slots.Replace(slot, next);
+        Addresses.OnReplaced(previous, next);
         _found.Replace(slot, next);
         _digests.Replace(slot, previous, next);
         ContentBytes += next.ContentBytes - previous.ContentBytes;

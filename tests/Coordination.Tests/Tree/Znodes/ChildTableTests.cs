@@ -13,6 +13,7 @@ public sealed class ChildTableTests
     public void A_table_holds_what_a_set_holds() => Cases.ForAll(300, (NonEmptyArray<byte> steps, bool collide) =>
     {
         var slots = new ZnodeSlots();
+        var znodes = new ZnodeAddresses(slots);
         var table = new ChildTable();
         var model = new Dictionary<string, int>();
         slots.Take(Make("", 0));
@@ -21,18 +22,18 @@ public sealed class ChildTableTests
             string name = (step % 64).ToString(System.Globalization.CultureInfo.InvariantCulture);
             if (model.Remove(name, out int slot))
             {
-                table.Remove(Make(name, HashOf(name, collide)), slot);
+                table.Remove(slots[slot]);
                 slots.Free(slot);
             }
             else
             {
                 slot = slots.Take(Make(name, HashOf(name, collide)));
-                Assert.True(table.TryAdd(slots, Make(name, HashOf(name, collide)), slot));
-                Assert.False(table.TryAdd(slots, Make(name, HashOf(name, collide)), slot));
+                Assert.True(table.TryAdd(znodes, slots[slot]));
+                Assert.False(table.TryAdd(znodes, slots[slot]));
                 model.Add(name, slot);
             }
 
-            Assert.True(Agree(table, slots, model, collide));
+            Assert.True(Agree(table, znodes, model, collide));
         }
     });
 
@@ -42,6 +43,7 @@ public sealed class ChildTableTests
     public void A_table_of_many_children_finds_each_of_them(int expected)
     {
         var slots = new ZnodeSlots();
+        var znodes = new ZnodeAddresses(slots);
         slots.Take(Make("", 0));
         Znode[] children =
         [
@@ -52,29 +54,29 @@ public sealed class ChildTableTests
         var table = new ChildTable(expected);
 
         for (int i = 0; i < Many; i++)
-            Assert.True(table.TryAdd(slots, children[i], places[i]));
+            Assert.True(table.TryAdd(znodes, children[i]));
         Assert.True(HoldsFrom(0));
         Assert.Equal(0, table.OverflowCount);
-        Assert.False(table.TryAdd(slots, children[7], places[7]));
+        Assert.False(table.TryAdd(znodes, children[7]));
 
         for (int i = 0; i < Many - Few; i++)
-            table.Remove(children[i], places[i]);
+            table.Remove(children[i]);
         Assert.True(HoldsFrom(Many - Few));
 
         for (int i = 0; i < Many - Few; i++)
-            Assert.True(table.TryAdd(slots, children[i], places[i]));
+            Assert.True(table.TryAdd(znodes, children[i]));
         Assert.True(HoldsFrom(0));
 
         bool HoldsFrom(int first)
         {
             int[] listed = new int[table.Count];
-            table.CopyTo(listed);
+            table.CopyTo(znodes, listed);
             return places[first..].SequenceEqual(listed.Order())
                 && table.NameLength == children[first..].Sum(child => (long)child.NameLength)
                 && Enumerable.Range(0, Many).All(i => Find(i) == (i < first ? 0 : places[i]));
         }
 
-        int Find(int i) => table.Find(slots, children[i].PathHash, children[i].NameText, out _);
+        int Find(int i) => SlotOf(table.Find(znodes, children[i].PathHash, children[i].NameText));
     }
 
     /// <summary>Children in the order of their names wait for their places, and each first use must see them.</summary>
@@ -83,6 +85,7 @@ public sealed class ChildTableTests
     public void A_large_table_has_its_newest_children(string firstUse)
     {
         var slots = new ZnodeSlots();
+        var znodes = new ZnodeAddresses(slots);
         slots.Take(Make("", 0));
         var table = new ChildTable(Many);
         var places = new List<int>();
@@ -92,7 +95,7 @@ public sealed class ChildTableTests
             {
                 string name = $"child-{number++:D6}";
                 places.Add(slots.Take(Make(name, HashOf(name, collide: false))));
-                Assert.True(table.TryAdd(slots, slots[places[^1]], places[^1]));
+                Assert.True(table.TryAdd(znodes, slots[places[^1]]));
             }
 
             Use(slots[places[^2]], places[^2]);
@@ -103,21 +106,21 @@ public sealed class ChildTableTests
         void Use(Znode child, int slot)
         {
             if (firstUse == "find")
-                Assert.Equal(slot, table.Find(slots, child.PathHash, child.NameText, out _));
+                Assert.Equal(slot, SlotOf(table.Find(znodes, child.PathHash, child.NameText)));
             else if (firstUse == "has")
-                Assert.True(table.Has(slots, child.PathHash, child.NameText));
+                Assert.True(table.Has(znodes, child.PathHash, child.NameText));
             else if (firstUse == "add")
-                Assert.False(table.TryAdd(slots, child, slot));
+                Assert.False(table.TryAdd(znodes, child));
             else if (firstUse == "list")
                 AssertListed();
             else if (places.Remove(slot))
-                table.Remove(child, slot);
+                table.Remove(child);
         }
 
         void AssertListed()
         {
             int[] listed = new int[table.Count];
-            table.CopyTo(listed);
+            table.CopyTo(znodes, listed);
             Assert.Equal(places, listed.Order());
         }
     }
@@ -127,6 +130,7 @@ public sealed class ChildTableTests
     {
         string[] names = ["a", "ab", "a\u00e9", "b", "\u00e9", "\u00e9a", "\u0100", "\u65e5", "~"];
         var slots = new ZnodeSlots();
+        var znodes = new ZnodeAddresses(slots);
         var table = new ChildTable();
         var model = new HashSet<string>();
         slots.Take(Make("", 0));
@@ -134,23 +138,25 @@ public sealed class ChildTableTests
         {
             Znode child = Make(name, HashOf(name, collide: false));
 
-            Assert.Equal(model.Contains(name), table.Has(slots, child.PathHash, name));
-            Assert.Equal(model.Add(name), table.TryAdd(slots, child, slots.Take(child)));
+            Assert.Equal(model.Contains(name), table.Has(znodes, child.PathHash, name));
+            Assert.Equal(model.Add(name), table.TryAdd(znodes, slots[slots.Take(child)]));
         }
     });
 
-    private static bool Agree(ChildTable table, ZnodeSlots slots, Dictionary<string, int> model, bool collide)
+    private static bool Agree(ChildTable table, ZnodeAddresses znodes, Dictionary<string, int> model, bool collide)
     {
         int[] listed = new int[table.Count];
-        table.CopyTo(listed);
+        table.CopyTo(znodes, listed);
         return model.Values.Order().SequenceEqual(listed.Order())
             && table.NameLength == model.Keys.Sum(name => name.Length)
             && Enumerable.Range(0, 64).Select(i => $"{i}").All(FindsAsTheModelDoes);
 
         bool FindsAsTheModelDoes(string name) =>
-            table.Find(slots, HashOf(name, collide), name, out _) == model.GetValueOrDefault(name)
-            && table.Has(slots, HashOf(name, collide), name) == model.ContainsKey(name);
+            SlotOf(table.Find(znodes, HashOf(name, collide), name)) == model.GetValueOrDefault(name)
+            && table.Has(znodes, HashOf(name, collide), name) == model.ContainsKey(name);
     }
+
+    private static int SlotOf(Znode found) => found.IsNone ? 0 : found.Slot;
 
     // Colliding hashes share their upper half, some share all.
     private static ulong HashOf(string name, bool collide) =>

@@ -25,7 +25,7 @@ public sealed class CollidingNameTests
             [.. Enumerable.Range(0, others).Select(i => $"{i}"), .. isAscending ? colliding : colliding.Reverse()];
 
         foreach (Znode child in names.Select(name => Make(name, PathHash.Child(PathHash.Root(seed: 7), name))))
-            Assert.True(table.TryAdd(slots, child, slots.Take(child)));
+            Assert.True(table.TryAdd(new ZnodeAddresses(slots), slots[slots.Take(child)]));
 
         Assert.InRange(Colliding - table.OverflowCount, 1, 16 + WaitingChildren.Most);
     }
@@ -38,7 +38,7 @@ public sealed class CollidingNameTests
         slots.Take(Make("", 0));
 
         foreach (Znode child in Enumerable.Range(0, Children).Select(i => Make($"{i}", (ulong)i << 32)))
-            Assert.True(table.TryAdd(slots, child, slots.Take(child)));
+            Assert.True(table.TryAdd(new ZnodeAddresses(slots), slots[slots.Take(child)]));
 
         Assert.InRange(Children - table.OverflowCount, 1, 1_100);
     }

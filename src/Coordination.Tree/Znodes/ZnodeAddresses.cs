@@ -1,0 +1,43 @@
+using System.Runtime.CompilerServices;
+
+namespace Coordination.Tree.Znodes;
+
+/// <summary>Finds znodes by their addresses, and keeps the addresses in the tables of children current.</summary>
+/// <param name="slots">The znodes.</param>
+internal sealed class ZnodeAddresses(ZnodeSlots slots)
+{
+    // The arrays of the segments by their numbers, with gaps. A snapshot is loaded by two threads, and this array keeps
+    // the one that links away from the segment that the other one fills.
+    private byte[]?[] _segments = [];
+
+    /// <summary>Returns the znode at an address from a table of children.</summary>
+    public Znode this[ZnodeAddress address]
+    {
+        // Not null: a segment with the record of a child is not empty.
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => address.IsPlace
+            ? new Znode(new RecordPlace(_segments[address.Segment]!, address.Offset, address.Segment))
+            : slots[address.Slot];
+    }
+
+    /// <summary>Returns the slot of the znode at an address. It reads the record only if it has to.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public int SlotAt(ZnodeAddress address) => address.IsPlace ? this[address].Slot : address.Slot;
+
+    /// <summary>Notes the array of a new segment, or null for one that is empty.</summary>
+    public void SetSegment(int number, byte[]? bytes)
+    {
+        if (number >= _segments.Length)
+            Array.Resize(ref _segments, 2 * number);
+        _segments[number] = bytes;
+    }
+
+    /// <summary>Updates the table of a znode's parent. Call it whenever the znode in a slot is replaced.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void OnReplaced(Znode previous, Znode next)
+    {
+        // Not null: a znode with a child has a table of children.
+        if (ZnodeAddress.Of(previous) != ZnodeAddress.Of(next) && next.Slot != ZnodeStore.RootSlot)
+            slots[next.ParentSlot].Children!.Replace(previous, next);
+    }
+}

@@ -1,0 +1,105 @@
+using System.Globalization;
+using Coordination.Requests;
+using Coordination.Tree;
+using Coordination.Tree.Security;
+using Coordination.Tree.Znodes;
+
+namespace Coordination.Tests.Tree.Znodes;
+
+public sealed class ZnodeAddressTests
+{
+    private const int Slot = 7;
+    private const int LastOffset = RecordSegments.LargestSegment - ZnodeHeader.Bytes;
+
+    // These characters make a factor of the hash 0, so the four characters after them have no effect.
+    private const string Cancelling = "\uc6e3\u9c88\u6af0\u8ebc";
+
+    [Theory]
+    [InlineData(1, 0), InlineData(1, LastOffset)]
+    [InlineData(ZnodeAddress.LastSegment, 0), InlineData(ZnodeAddress.LastSegment, LastOffset)]
+    public void The_address_of_a_record_in_a_segment_leads_to_it_without_the_slots(int segment, int offset)
+    {
+        byte[] bytes = new byte[RecordSegments.LargestSegment];
+        var znodes = new ZnodeAddresses(new ZnodeSlots());
+        znodes.SetSegment(segment, bytes);
+        Znode znode = Make(new RecordPlace(bytes, offset, segment));
+
+        ZnodeAddress address = ZnodeAddress.Of(znode);
+
+        Assert.True(znodes[address].HasRecordOf(znode));
+        Assert.Equal((segment, Slot), (znodes[address].Segment, znodes.SlotAt(address)));
+    }
+
+    [Theory]
+    [InlineData(RecordPlace.NoSegment, false), InlineData(ZnodeAddress.LastSegment + 1, false), InlineData(1, true)]
+    public void Any_other_znode_has_its_slot_as_its_address(int segment, bool isExtended)
+    {
+        Znode znode = Make(new RecordPlace(new byte[ZnodeHeader.Bytes], 0, segment));
+
+        ZnodeAddress address = ZnodeAddress.Of(isExtended ? znode.With(znode.Extended) : znode);
+
+        Assert.Equal((false, Slot), (address.IsPlace, address.Slot));
+    }
+
+    /// <summary>The cache of paths would hide an old address, so the test searches from the root.</summary>
+    [Theory]
+    [InlineData(40, false), InlineData(40, true)]
+    [InlineData(5_000, false), InlineData(5_000, true)] // The table has parts, and children that wait for them.
+    public void A_search_finds_the_present_record_of_each_znode(int children, bool collide) =>
+        Cases.ForAll(3, (int seed) =>
+        {
+            var random = new Random(seed);
+            var state = new TreeState(TreeSettings.Default);
+            ReservedPaths.Plant(state);
+            var tree = new Orderer(new ZnodeTree(state, Zxid.None, lastTimeMs: 0));
+            tree.Create("/p");
+            for (int i = 0; i < children; i++)
+                tree.Create(PathOf(i, collide));
+
+            for (int step = 1; step <= 4_000; step++)
+            {
+                tree.Create(PathOf(children++, collide));
+                tree.Skip(random.Next(2 * RecordSegments.LongLifeZxids));
+                Change(tree, PathOf(children - 1 - random.Next(step % 2 == 0 ? children : 3), collide), random);
+                if (step % 400 == 0)
+                    AssertAllAreFound(state.Store);
+            }
+        });
+
+    private static void Change(Orderer tree, string path, Random random)
+    {
+        byte[] data = new byte[random.Next(RecordSegments.LongestRecord)];
+        IRequest change = random.Next(6) switch
+        {
+            0 => new SetAclRequest(path, Acl.Open, -1),
+            1 => Orderer.NewCreate(path + "/child"),
+            2 => new DeleteRequest(path, -1),
+            _ => new SetDataRequest(path, data, -1),
+        };
+        tree.Apply(random.Next(4) == 0 ? new MultiRequest([change, Orderer.NewCreate("/p")]) : change);
+    }
+
+    private static void AssertAllAreFound(ZnodeStore store)
+    {
+        for (int slot = 1; slot < store.SlotCount; slot++)
+        {
+            if (store[slot] is not { IsNone: false } present)
+                continue;
+            Znode found = Assert.NotNull(store.Walk(store.PathOf(slot).Value, out int foundSlot));
+            Assert.Equal(slot, foundSlot);
+            Assert.True(found.HasRecordOf(present));
+            Assert.Same(present.Extension, found.Extension);
+        }
+    }
+
+    private static string PathOf(int child, bool collide) => collide && child % 2 == 0
+        ? string.Create(CultureInfo.InvariantCulture, $"/p/{Cancelling}{child:D4}")
+        : string.Create(CultureInfo.InvariantCulture, $"/p/{child:D4}");
+
+    private static Znode Make(RecordPlace place)
+    {
+        Znode znode = new Znode("", [], new ZnodeHeader(0, 0, AclTable.OpenId, 0, 0)).CopyTo(place);
+        znode.AssignSlot(Slot);
+        return znode;
+    }
+}

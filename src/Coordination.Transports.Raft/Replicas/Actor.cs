@@ -28,6 +28,11 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
     /// <inheritdoc cref="ActorThread.IActor.MayBlock" />
     protected virtual bool MayBlock => true;
 
+    /// <summary>Returns the <see cref="ActorThread.IActor.Host"/>; null if the actor never has one.</summary>
+    public Func<IWorkScheduler?>? FindHost { get; init; }
+
+    IWorkScheduler? ActorThread.IActor.Host => FindHost?.Invoke();
+
     bool ActorThread.IActor.IsBrief => IsBrief;
 
     bool ActorThread.IActor.MayBlock => MayBlock;

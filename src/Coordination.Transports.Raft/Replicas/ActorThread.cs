@@ -7,12 +7,15 @@ namespace Coordination.Transports.Raft.Replicas;
 /// Runs actors on threads. When an actor has no more messages, the actors that it has woken run after it on the same
 /// thread. While it has more messages, they run on another thread. So a single write needs few thread switches, and
 /// under load the core, the disk and the tree work in parallel. Waking a thread costs more than most of the actors'
-/// work.
+/// work. An actor with a <see cref="HostThread"/> runs there instead, while it is quick.
 /// </summary>
 internal static class ActorThread
 {
     // To wake a thread takes 10 to 20 µs. That is not worth saving beside work that takes much longer.
     private static readonly TimeSpan LongestQuickRun = TimeSpan.FromMilliseconds(1);
+
+    // As long as the turn of one connection. Small commands can be slow, as when each fires thousands of watches.
+    private static readonly TimeSpan LongestHostedRun = TimeSpan.FromMilliseconds(10);
 
     // The actors that were woken on this thread and have not begun. Null if the thread neither runs an actor nor
     // gathers.
@@ -34,6 +37,9 @@ internal static class ActorThread
         /// <summary>Whether the next run may wait for long, however quick the last ones were.</summary>
         bool MayBlock { get; }
 
+        /// <summary>The <see cref="HostThread"/> for the next run; null for any thread.</summary>
+        IWorkScheduler? Host { get; }
+
         /// <summary>The duration of the last runs. A long one counts at once, and is forgotten slowly.</summary>
         TimeSpan RecentRun { get; set; }
 
@@ -50,24 +56,31 @@ internal static class ActorThread
     /// <summary>Starts an idle actor.</summary>
     public static void Start(IActor actor, IWorkScheduler scheduler)
     {
+        if (TryPostToHost(actor))
+            return;
         if (_woken is { } woken)
             woken.Add(actor);
         else
             scheduler.PostApart(actor);
     }
 
-    /// <summary>Runs an actor until it is idle, and then the actors that it has woken.</summary>
+    /// <summary>Runs an actor until it is idle, and then the actors that it has woken. A host runs it once.</summary>
     public static void Run(IActor first, IWorkScheduler scheduler)
     {
-        if (scheduler == WorkScheduler.ThreadPool)
+        if (scheduler != WorkScheduler.ThreadPool)
+        {
+            while (first.TryRun())
+            {
+                // The simulator decides when the woken actors run.
+            }
+        }
+        else if (HostThread.Current is null)
         {
             Run([first]);
-            return;
         }
-
-        while (first.TryRun())
+        else if (TryRun(first) && !first.TryRest())
         {
-            // The simulator decides when the woken actors run.
+            Start(first, scheduler);
         }
     }
 
@@ -155,6 +168,14 @@ internal static class ActorThread
         }
     }
 
+    private static bool TryPostToHost(IActor actor)
+    {
+        if (actor.Host is not { } host || actor.MayBlock || actor.RecentRun >= LongestHostedRun)
+            return false;
+        host.Post(actor);
+        return true;
+    }
+
     private static bool TryFinishQuickly(IActor actor)
     {
         if (actor.MayBlock || actor.RecentRun >= LongestQuickRun)
@@ -169,7 +190,11 @@ internal static class ActorThread
         while (TakeNext(woken) is { } actor)
         {
             while (TryRun(actor) && !actor.TryRest())
+            {
                 HandOn();
+                if (TryPostToHost(actor))
+                    break;
+            }
         }
 
         _woken = null;

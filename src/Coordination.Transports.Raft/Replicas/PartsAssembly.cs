@@ -111,6 +111,7 @@ internal sealed partial class PartsAssembly(
         {
             Backlog = new Backlog(options.BacklogBytes),
             Told = options.Applied,
+            FindHost = front.Commands.FindHost,
             Behind = (leader, term, behind) => Log.ClockBehind(logger, leader, term, behind.TotalMinutes),
         };
         front.Standing.OnTermApplied(restored.Header.Position.Term);
@@ -139,7 +140,10 @@ internal sealed partial class PartsAssembly(
 
         parts.Core = new CoreActor(
             core, parts, front.Exchanges, roster, changes, levels, new DeferredWrites(options.Window),
-            _random.NextInt64(), _time, _scheduler, fail);
+            _random.NextInt64(), _time, _scheduler, fail)
+        {
+            FindHost = front.Commands.FindHost,
+        };
         parts.Watch = new ReplicaWatch(roster, core, parts, front.Ensemble, apart);
         parts.Inbox = new PeerInbox(parts, front.Silent, roster, levels, options.FixedPeers, OnRemoved, fail);
         front.Standing.Changed = front.IsAlone ? null : parts.Watch.OnLed;

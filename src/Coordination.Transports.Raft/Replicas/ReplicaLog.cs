@@ -25,6 +25,7 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     // On virtual time the simulator decides when a woken actor runs.
     private readonly bool _hasThreads = WorkScheduler.For(time) == WorkScheduler.ThreadPool;
     private readonly PayloadBuffer _payloads = new();
+    private readonly ActorHost _host = new();
     private volatile bool _leads;
     private long _number = firstNumber;
 
@@ -74,6 +75,7 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
         ReadOnlyMemory<byte> payload =
             _payloads.Write(new EntryOrigin(replica, _number + 1), timed, stays: _leads && !isAlone);
         var proposed = new Proposed(++_number, origin, payload);
+        _host.OnCommand();
         Core?.Post(new CoreMessage(null, proposed));
         (_begun, _begunBytes) = (_begun + 1, _begunBytes + payload.Length); // Last: the heap may be full.
         return false;
@@ -93,6 +95,14 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
 
     // While the disk works, the log's writer is awake already. If the core runs here, no thread has to be woken.
     public void EndGathering() => ActorThread.EndGathering(quick: Core);
+
+    /// <summary>
+    /// Returns the thread on which the core and the applier should run now; null for any. A member of a cluster has
+    /// none: its heartbeats must not wait for clients, and it also applies the commands of others.
+    /// </summary>
+    public IWorkScheduler? FindHost() => isAlone && _hasThreads
+        ? _host.For(_begun - Volatile.Read(ref _ended), _begunBytes - Volatile.Read(ref _endedBytes))
+        : null;
 
     /// <summary>Notes that commands are over, whatever their outcome. Only the applier calls this.</summary>
     public void Leave(int commands, long bytes)

@@ -27,12 +27,14 @@ internal sealed class SocketPoller : IWorkScheduler
     private readonly Epoll _epoll = new();
     private readonly ConcurrentDictionary<long, PolledSocket> _sockets = new();
     private readonly ConcurrentQueue<IThreadPoolWorkItem> _posted = new();
+    private readonly FastLane _fastLane;
     private readonly Thread _thread;
     private long _lastKey;
 
     private SocketPoller()
     {
         SlowLane = new SlowLane(this);
+        _fastLane = new FastLane(_epoll.Wake);
         _thread = new Thread(Run) { IsBackground = true, Name = "Coordination sockets" };
         _thread.UnsafeStart();
     }
@@ -99,6 +101,8 @@ internal sealed class SocketPoller : IWorkScheduler
     private void Run()
     {
         SharedThread.Mark();
+        if (All.Length == 1) // With more processors, other threads can do that work at the same time.
+            HostThread.Current = _fastLane;
         List<SendBuffer> unsent = _unsent = [];
         while (true)
         {
@@ -110,11 +114,13 @@ internal sealed class SocketPoller : IWorkScheduler
                     RunPosted();
                 else if (_sockets.TryGetValue(key, out PolledSocket? socket)) // It may have been closed since.
                     socket.Signal(events);
+                _fastLane.RunSome();
             }
 
             for (int i = 0; i < unsent.Count; i++) // A send may add others.
                 unsent[i].Flush();
             unsent.Clear();
+            _fastLane.EndRound();
         }
     }
 
@@ -123,6 +129,9 @@ internal sealed class SocketPoller : IWorkScheduler
     private void RunPosted()
     {
         for (int left = _posted.Count; left > 0 && _posted.TryDequeue(out IThreadPoolWorkItem? item); left--)
+        {
             item.Execute();
+            _fastLane.RunSome();
+        }
     }
 }

@@ -1,0 +1,34 @@
+using Coordination.Work;
+
+namespace Coordination.Transports.Raft.Replicas;
+
+/// <summary>Decides when the core and the applier run on the <see cref="HostThread"/> of the commands.</summary>
+/// <remarks>
+/// Taking a request and applying it need the same exclusion. So two threads mostly wait for each other, and move each
+/// command from one processor to the other. On two cores, one thread for both gives up to a sixth more writes.
+/// </remarks>
+internal sealed class ActorHost
+{
+    /// <summary>With fewer pending commands the host mostly sleeps, and waking it would delay the answers.</summary>
+    public const int FewestCommands = 32;
+
+    /// <summary>One run of the applier may take all pending commands, and the host answers no ping meanwhile.</summary>
+    public const int MostCommands = 4_096;
+
+    /// <inheritdoc cref="MostCommands" />
+    public const int MostBytes = 2 << 20;
+
+    private volatile IWorkScheduler? _newest;
+
+    /// <summary>Notes that the caller's thread brings a command.</summary>
+    public void OnCommand()
+    {
+        IWorkScheduler? current = HostThread.Current;
+        if (_newest != current)
+            _newest = current;
+    }
+
+    /// <summary>Returns the host for this much pending work; null for any thread. Any thread may ask.</summary>
+    public IWorkScheduler? For(long commands, long bytes) =>
+        commands is >= FewestCommands and <= MostCommands && bytes <= MostBytes ? _newest : null;
+}

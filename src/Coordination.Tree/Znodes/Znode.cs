@@ -13,7 +13,8 @@ namespace Coordination.Tree.Znodes;
 /// <para>This value refers to a record: a <see cref="ZnodeHeader"/>, the name and the data, one after the other. Nearly
 /// all names are ASCII, with one byte for each character. Other names have two.</para>
 /// <para>A record has an array of its own, or shares one with others (<see cref="RecordSegments"/>). A shared array may
-/// be reused after any command. So only slots, images and the <see cref="PathCache"/> may keep this value.</para>
+/// be reused after any command. So only slots, images and the <see cref="PathCache"/> may keep this value.
+/// Tables of children keep its <see cref="ZnodeAddress"/>.</para>
 /// </remarks>
 internal readonly struct Znode
 {

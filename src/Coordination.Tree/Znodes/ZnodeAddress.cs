@@ -11,7 +11,7 @@ namespace Coordination.Tree.Znodes;
 /// <param name="Value">A slot; or the highest bit, the segment, and the offset in units of the alignment.</param>
 internal readonly record struct ZnodeAddress(uint Value)
 {
-    /// <summary>The highest number of a segment in an address. Those up to it hold 8 GiB.</summary>
+    /// <summary>The highest number of a segment in an address. Those up to it hold at most 8 GiB.</summary>
     public const int LastSegment = (1 << (31 - OffsetBits)) - 1;
 
     private const int OffsetBits = 20; // They reach the end of the largest segment.

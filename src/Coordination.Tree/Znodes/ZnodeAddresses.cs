@@ -6,8 +6,8 @@ namespace Coordination.Tree.Znodes;
 /// <param name="slots">The znodes.</param>
 internal sealed class ZnodeAddresses(ZnodeSlots slots)
 {
-    // The arrays of the segments by their numbers, with gaps. A snapshot is loaded by two threads, and this array keeps
-    // the one that links away from the segment that the other one fills.
+    // The arrays of the segments by their numbers, with gaps. While a snapshot is loaded, one thread adds segments and
+    // another one reads this array. The reader needs only earlier segments, and a larger array is filled first.
     private byte[]?[] _segments = [];
 
     /// <summary>Returns the znode at an address from a table of children.</summary>

@@ -64,7 +64,31 @@ public sealed class ZnodeAddressTests
                 if (step % 400 == 0)
                     AssertAllAreFound(state.Store);
             }
+
+            Assert.Equal(collide, state.Store.Walk("/p", out _)?.Children?.OverflowCount > 0);
         });
+
+    [Fact]
+    public void A_search_finds_the_records_that_were_moved_out_of_a_segment()
+    {
+        const int Children = 3_000;
+        var state = new TreeState(TreeSettings.Default);
+        ReservedPaths.Plant(state);
+        var tree = new Orderer(new ZnodeTree(state, Zxid.None, lastTimeMs: 0));
+        tree.Create("/p");
+        tree.Create("/p/stays");
+        Znode before = Assert.NotNull(state.Store.Walk("/p/stays", out int slot));
+
+        for (int i = 0; i < Children; i++)
+        {
+            tree.Create(PathOf(i, collide: false));
+            if (i % 10 != 0)
+                tree.Delete(PathOf(i, collide: false));
+        }
+
+        Assert.False(state.Store[slot].HasRecordOf(before));
+        AssertAllAreFound(state.Store);
+    }
 
     private static void Change(Orderer tree, string path, Random random)
     {

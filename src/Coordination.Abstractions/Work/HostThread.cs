@@ -7,7 +7,7 @@ namespace Coordination.Work;
 internal static class HostThread
 {
     /// <summary>
-    /// Runs an item on the caller's thread soon, between two requests; null if that thread is no host. Any thread may
+    /// Runs an item on the caller's thread soon, between requests; null if that thread is no host. Any thread may
     /// post. The items must be short, and must not block.
     /// </summary>
     [field: ThreadStatic]

@@ -31,7 +31,7 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
     /// <summary>Returns the <see cref="ActorThread.IActor.Host"/>; null if the actor never has one.</summary>
     public Func<IWorkScheduler?>? FindHost { get; init; }
 
-    IWorkScheduler? ActorThread.IActor.Host => FindHost?.Invoke();
+    IWorkScheduler? ActorThread.IActor.Host => scheduler == WorkScheduler.ThreadPool ? FindHost?.Invoke() : null;
 
     bool ActorThread.IActor.IsBrief => IsBrief;
 
@@ -134,6 +134,13 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
 
     /// <summary>Processes all messages that have arrived since the last call, in order.</summary>
     protected abstract void On(List<T> messages);
+
+    /// <summary>Leaves messages to the next run, before all that have arrived meanwhile.</summary>
+    protected void PutBack(ReadOnlySpan<T> messages)
+    {
+        lock (_gate)
+            _inbox.InsertRange(0, messages);
+    }
 
     /// <summary>Releases what the actor holds, after its last work.</summary>
     protected virtual void OnStopped()

@@ -5,14 +5,14 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <summary>Decides when the core and the applier run on the <see cref="HostThread"/> of the commands.</summary>
 /// <remarks>
 /// Taking a request and applying it need the same exclusion. So two threads mostly wait for each other, and move each
-/// command from one processor to the other. On two cores, one thread for both gives up to a sixth more writes.
+/// command from one processor to the other. On two cores, one thread for both gives about a tenth more writes.
 /// </remarks>
 internal sealed class ActorHost
 {
     /// <summary>With fewer pending commands the host mostly sleeps, and waking it would delay the answers.</summary>
     public const int FewestCommands = 32;
 
-    /// <summary>One run of the applier may take all pending commands, and the host answers no ping meanwhile.</summary>
+    /// <summary>One run of the core may take all pending commands, and the host answers no ping meanwhile.</summary>
     public const int MostCommands = 4_096;
 
     /// <inheritdoc cref="MostCommands" />

@@ -89,46 +89,66 @@ internal sealed class ApplierActor(
 
     protected override void On(List<ApplierMessage> messages)
     {
-        foreach (ApplierMessage message in messages)
+        // The clients of a host wait for one exclusion at most, as they do if another thread applies.
+        int room = HostThread.Current is null ? int.MaxValue : CoordinationEnsemble.LargestBatch;
+        for (int i = 0; i < messages.Count; i++)
         {
-            switch (message)
+            if (messages[i] is ApplierMessage.Committed committed)
             {
-                case ApplierMessage.Committed committed:
-                    if (!_isOvertaken)
-                        Apply(committed.Entries.Span);
-                    Backlog.Remove(committed.Bytes);
-                    break;
-                case ApplierMessage.Awaited awaited:
-                    foreach (Proposed command in awaited.Commands)
-                        _awaited.Enqueue(command);
-                    break;
-                case ApplierMessage.Abandoned abandoned:
-                    Forget(abandoned.Numbers);
-                    break;
-                case ApplierMessage.Dropped dropped:
-                    log.Leave(1, dropped.Bytes);
-                    break;
-                case ApplierMessage.Synced synced:
-                    if (!TryEnd(synced))
-                        _syncs.Add(synced);
-                    break;
-                case ApplierMessage.Led led:
-                    log.Leads = led.Role == RaftRole.Leader;
-                    standing.OnLed(led);
-                    break;
-                case ApplierMessage.Tick:
-                    standing.OnTick();
-                    break;
-                case ApplierMessage.TakeSnapshot:
-                    snapshots.TakeAtOnce();
-                    break;
-                case ApplierMessage.SnapshotMayBeDue:
-                    snapshots.TakeIfDue();
-                    break;
-                case ApplierMessage.Install install:
-                    Install(install.Position);
-                    break;
+                if (committed.Entries.Length > room)
+                {
+                    On(new ApplierMessage.Committed(committed.Entries[..room], Bytes: 0));
+                    messages[i] = committed with { Entries = committed.Entries[room..] };
+                    PutBack(CollectionsMarshal.AsSpan(messages)[i..]);
+                    return;
+                }
+
+                room -= committed.Entries.Length;
             }
+
+            On(messages[i]);
+        }
+    }
+
+    private void On(ApplierMessage message)
+    {
+        switch (message)
+        {
+            case ApplierMessage.Committed committed:
+                if (!_isOvertaken)
+                    Apply(committed.Entries.Span);
+                Backlog.Remove(committed.Bytes);
+                break;
+            case ApplierMessage.Awaited awaited:
+                foreach (Proposed command in awaited.Commands)
+                    _awaited.Enqueue(command);
+                break;
+            case ApplierMessage.Abandoned abandoned:
+                Forget(abandoned.Numbers);
+                break;
+            case ApplierMessage.Dropped dropped:
+                log.Leave(1, dropped.Bytes);
+                break;
+            case ApplierMessage.Synced synced:
+                if (!TryEnd(synced))
+                    _syncs.Add(synced);
+                break;
+            case ApplierMessage.Led led:
+                log.Leads = led.Role == RaftRole.Leader;
+                standing.OnLed(led);
+                break;
+            case ApplierMessage.Tick:
+                standing.OnTick();
+                break;
+            case ApplierMessage.TakeSnapshot:
+                snapshots.TakeAtOnce();
+                break;
+            case ApplierMessage.SnapshotMayBeDue:
+                snapshots.TakeIfDue();
+                break;
+            case ApplierMessage.Install install:
+                Install(install.Position);
+                break;
         }
     }
 

@@ -102,7 +102,11 @@ internal sealed partial class PartsAssembly(
     private void AddApplier(ReplicaParts parts, RestoredTree restored)
     {
         CoordinationEnsemble ensemble = front.Ensemble;
-        var snapshots = new Snapshots(ensemble, directory.Snapshots, parts, restored, options.Snapshots, _random);
+
+        // Without a cluster the core keeps no applied entry. A trim would ask the disk for its room, which may block.
+        SnapshotPolicy policy =
+            front.IsAlone ? options.Snapshots with { BytesPerTrim = long.MaxValue } : options.Snapshots;
+        var snapshots = new Snapshots(ensemble, directory.Snapshots, parts, restored, policy, _random);
         var digests = new StateDigests(
             ensemble, options.Replica, front.IsAlone ? 0 : options.Snapshots.EntriesPerDigest, logger);
         IWorkScheduler scheduler = options.AppliesOn ?? _scheduler;

@@ -100,7 +100,7 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     /// Returns the thread on which the core and the applier should run now; null for any. A member of a cluster has
     /// none: its heartbeats must not wait for clients, and it also applies the commands of others.
     /// </summary>
-    public IWorkScheduler? FindHost() => isAlone && _hasThreads
+    public IWorkScheduler? FindHost() => isAlone
         ? _host.For(_begun - Volatile.Read(ref _ended), _begunBytes - Volatile.Read(ref _endedBytes))
         : null;
 

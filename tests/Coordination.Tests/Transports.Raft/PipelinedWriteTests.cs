@@ -4,10 +4,7 @@ using Coordination.Requests;
 using Coordination.Tests.Transports.Tcp;
 using Coordination.Transports;
 using Coordination.Transports.Raft;
-using Coordination.Transports.Tcp.Client;
 using Coordination.Transports.Tcp.Server;
-using Coordination.Transports.Tcp.Server.Polling;
-using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft;
 
@@ -32,7 +29,12 @@ public sealed class PipelinedWriteTests : IDisposable
         options.Limits.Outstanding = ofEnsemble;
         options.Limits.DataBytes = 2 * Rounds;
         await using RaftReplica replica = RaftReplica.Start(options);
-        await using CoordinationServer server = Serve(replica, usesOwnThreads, ofServer);
+        await using CoordinationServer server = CoordinationServer.Start(replica.Ensemble, new()
+        {
+            EndPoint = new(IPAddress.Loopback, 0),
+            MaxOutstanding = ofServer,
+            UsesOwnThreads = usesOwnThreads,
+        });
         await using RawClient raw = await RawClient.OpenAsync(server.EndPoint);
         using var frames = new JuteWriter();
         var expected = new List<ErrorCode>();
@@ -69,42 +71,6 @@ public sealed class PipelinedWriteTests : IDisposable
             RequestEncoder.Write(frames, WireDialect.Apache, new RequestHeader(expected.Count, 0), request);
         }
     }
-
-    [Fact]
-    public async Task The_only_thread_of_a_server_also_applies_the_writes_of_a_busy_client()
-    {
-        const int Writes = 1_000;
-        bool hasOneThread = SocketPoller.IsAvailable && Environment.ProcessorCount < 4;
-        int hosted = 0;
-        await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions
-        {
-            Directory = _directory,
-            Applied = (_, _) => hosted += HostThread.Current is null ? 0 : 1,
-        });
-        await using CoordinationServer server = Serve(replica, usesOwnThreads: true);
-        await using CoordinationClient client = await CoordinationClient.ConnectAsync(
-            new TcpTransport(ConnectionString.Parse($"{server.EndPoint}")), TcpWorld.Patient);
-        await client.CreateAsync("/a");
-
-        // After a slow run, as before its code is compiled, the applier stays away for a while.
-        for (int round = 0; round < (hasOneThread ? 200 : 3) && Volatile.Read(ref hosted) < Writes; round++)
-        {
-            int before = round * Writes;
-            Stat[] stats = await Task.WhenAll(Enumerable.Range(before, Writes)
-                .Select(version => client.SetAsync("/a", DataOf(1), version).AsTask()));
-            Assert.Equal(Enumerable.Range(before + 1, Writes), stats.Select(stat => stat.Version));
-        }
-
-        Assert.Equal(hasOneThread, hosted > 0);
-    }
-
-    private static CoordinationServer Serve(RaftReplica replica, bool usesOwnThreads, int outstanding = 1_000) =>
-        CoordinationServer.Start(replica.Ensemble, new CoordinationServerOptions
-        {
-            EndPoint = new(IPAddress.Loopback, 0),
-            MaxOutstanding = outstanding,
-            UsesOwnThreads = usesOwnThreads,
-        });
 
     private static byte[] DataOf(int number) => [.. Enumerable.Range(number, number).Select(i => (byte)i)];
 }

@@ -4,19 +4,29 @@ using Coordination.Work;
 namespace Coordination.Transports.Tcp.Server.Polling;
 
 /// <summary>
-/// Items that a <see cref="SocketPoller"/> runs between two sockets, in their order: see <see cref="HostThread"/>. If
-/// they waited for the end of a round, the disk of a replica would be idle for most of it.
+/// Items that a <see cref="SocketPoller"/> runs between its sockets, in their order: see <see cref="HostThread"/>. If
+/// they waited for the end of a round, each commit would wait for the reads of up to 64 clients.
 /// </summary>
 /// <param name="wake">Ends the wait of the poller.</param>
 internal sealed class FastLane(Action wake) : IWorkScheduler
 {
     /// <summary>
-    /// The most items between two sockets. They are the core of a replica, and the applier that it has woken. Items
-    /// that post further ones must not keep the sockets waiting.
+    /// The most sockets before the items run. After each socket, a replica would sync smaller batches. Its log is then
+    /// busier, but it has 3 % fewer writes, and their p99 is a sixth longer.
     /// </summary>
-    public const int MostAtOnce = 2;
+    public const int MostSockets = 8;
+
+    /// <summary>
+    /// The most items at a time. They are the core of a replica, and the applier that it has woken. Items that post
+    /// further ones must not keep the sockets waiting.
+    /// </summary>
+    public const int MostItems = 2;
 
     private readonly ConcurrentQueue<IThreadPoolWorkItem> _items = new();
+    private int _sockets; // Since items last ran.
+
+    /// <summary>Whether an item waits.</summary>
+    public bool HasItems => !_items.IsEmpty;
 
     public void Post(IThreadPoolWorkItem item)
     {
@@ -27,17 +37,25 @@ internal sealed class FastLane(Action wake) : IWorkScheduler
 
     public void PostApart(IThreadPoolWorkItem item) => WorkScheduler.ThreadPool.PostApart(item);
 
-    /// <summary>Runs the next items. Only the poller calls this.</summary>
+    /// <summary>The poller has served a socket.</summary>
+    public void OnServed()
+    {
+        if (++_sockets == MostSockets)
+            RunSome();
+    }
+
+    /// <summary>Runs the next items. The poller also calls this after the last socket of a round.</summary>
     public void RunSome()
     {
-        for (int left = MostAtOnce; left > 0 && _items.TryDequeue(out IThreadPoolWorkItem? item); left--)
+        _sockets = 0;
+        for (int left = MostItems; left > 0 && _items.TryDequeue(out IThreadPoolWorkItem? item); left--)
             item.Execute();
     }
 
-    /// <summary>Keeps the poller awake if items are left. It calls this before it waits.</summary>
+    /// <summary>The poller is about to wait. It stays awake if items are left.</summary>
     public void EndRound()
     {
-        if (!_items.IsEmpty)
+        if (HasItems)
             wake();
     }
 }

@@ -37,7 +37,7 @@ internal sealed class PolledSocket(Socket socket, SocketPoller poller, long key)
     public ValueTask<int> ReceiveAsync(Memory<byte> room)
     {
         _room = room;
-        if (_hasYielded)
+        if (_hasYielded || (_hasMore && poller.HasUrgentWork))
             return ReceiveLater();
         if (_hasMore && TryReceive(out int count))
             return new ValueTask<int>(count);

@@ -45,6 +45,9 @@ internal sealed class SocketPoller : IWorkScheduler
     /// <summary>Whether the caller runs on the thread of this poller.</summary>
     public bool IsCurrent => Thread.CurrentThread == _thread;
 
+    /// <summary>Whether work of the <see cref="FastLane"/> waits for the thread.</summary>
+    public bool HasUrgentWork => _fastLane.HasItems;
+
     /// <summary>Runs a few items on the thread in each round of the sockets that are ready.</summary>
     public IWorkScheduler SlowLane { get; }
 
@@ -114,9 +117,10 @@ internal sealed class SocketPoller : IWorkScheduler
                     RunPosted();
                 else if (_sockets.TryGetValue(key, out PolledSocket? socket)) // It may have been closed since.
                     socket.Signal(events);
-                _fastLane.RunSome();
+                _fastLane.OnServed();
             }
 
+            _fastLane.RunSome();
             for (int i = 0; i < unsent.Count; i++) // A send may add others.
                 unsent[i].Flush();
             unsent.Clear();
@@ -131,7 +135,7 @@ internal sealed class SocketPoller : IWorkScheduler
         for (int left = _posted.Count; left > 0 && _posted.TryDequeue(out IThreadPoolWorkItem? item); left--)
         {
             item.Execute();
-            _fastLane.RunSome();
+            _fastLane.OnServed();
         }
     }
 }

@@ -1,5 +1,8 @@
 using System.Collections.Concurrent;
+using Coordination.Ensemble;
+using Coordination.Requests;
 using Coordination.Transports.Raft.Replicas;
+using Coordination.Tree.Commands;
 using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -59,7 +62,9 @@ public sealed class HostedActorTests
 
         actor.Post(0);
 
-        Assert.True(_host.TryRunOne(Patience));
+        bool hasMoved = _host.TryRunOne(Patience);
+        actor.Stop(); // Otherwise it might go on for ever.
+        Assert.True(hasMoved);
         Assert.Equal((0, true), Next());
 
         void Again(List<int> messages)
@@ -96,6 +101,19 @@ public sealed class HostedActorTests
         chosen.OnCommand();
 
         Assert.Null(chosen.For(ActorHost.FewestCommands, bytes: 0));
+    }
+
+    [Theory]
+    [InlineData(true), InlineData(false)]
+    public void Only_a_replica_without_a_cluster_has_a_host(bool isAlone)
+    {
+        var log = new ReplicaLog(replica: 1, firstNumber: 0, TimeProvider.System, isAlone, ReplicaLog.DefaultBytes);
+        Command command = ServingState.CommandOf(new DeleteRequest("/a", -1));
+
+        for (int i = 0; i < ActorHost.FewestCommands; i++)
+            _host.Run(() => log.TryOrder(command, origin: null, out _, out _));
+
+        Assert.Equal(isAlone ? _host : null, log.FindHost());
     }
 
     private void Note(List<int> messages) => _ran.Add((messages[0], HostThread.Current == _host));

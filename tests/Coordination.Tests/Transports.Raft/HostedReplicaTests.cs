@@ -1,0 +1,132 @@
+using System.Net;
+using Coordination.Ensemble;
+using Coordination.Raft;
+using Coordination.Tests.Transports.Tcp;
+using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Tcp.Client;
+using Coordination.Transports.Tcp.Server;
+using Coordination.Transports.Tcp.Server.Polling;
+using Coordination.Work;
+
+namespace Coordination.Tests.Transports.Raft;
+
+/// <summary>A busy replica without a cluster works on the thread of its server, if that has only one.</summary>
+public sealed class HostedReplicaTests : IDisposable
+{
+    private const int Writes = 1_000;
+    private const int MostRounds = 200; // Usually one is enough. A run that the machine has delayed spoils a round.
+
+    private static readonly bool HasOneThread = SocketPoller.IsAvailable && Environment.ProcessorCount < 4;
+
+    private readonly string _directory = Directory.CreateTempSubdirectory("coordination-hosted-").FullName;
+
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
+
+    [Fact]
+    public async Task The_thread_orders_and_applies_the_writes_of_a_busy_client()
+    {
+        var core = new HostedOutputs();
+        int applied = 0;
+        await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions
+        {
+            Directory = _directory,
+            Observer = core,
+            Applied = (_, _) => applied += HostThread.Current is null ? 0 : 1,
+        });
+        await using CoordinationServer server = CoordinationServer.Start(
+            replica.Ensemble, new() { EndPoint = new(IPAddress.Loopback, 0), UsesOwnThreads = true });
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+            new TcpTransport(ConnectionString.Parse($"{server.EndPoint}")), TcpWorld.Patient);
+        await client.CreateAsync("/a");
+
+        for (int round = 0; round < (HasOneThread ? MostRounds : 1) && (applied == 0 || core.Commits == 0); round++)
+            await WriteAsync(client, static begin => begin());
+
+        Assert.Equal(HasOneThread, applied > 0);
+        Assert.True(core.Commits > 0 || !HasOneThread);
+    }
+
+    [Fact]
+    public async Task A_host_applies_a_long_batch_in_parts_and_in_order()
+    {
+        var host = new CountingHost();
+        await using RaftReplica replica = RaftReplica.Start(
+            new RaftReplicaOptions { Directory = _directory, Applied = (_, _) => host.Count() });
+        await using CoordinationClient client =
+            await CoordinationClient.ConnectAsync(replica.Transport, TcpWorld.Patient);
+        await client.CreateAsync("/a");
+
+        for (int round = 0; round < MostRounds && host.MostInRun < CoordinationEnsemble.LargestBatch; round++)
+            await WriteAsync(client, host.Run);
+
+        Assert.Equal(CoordinationEnsemble.LargestBatch, host.MostInRun);
+    }
+
+    /// <summary>Makes many sets at once, each of which needs the one before it.</summary>
+    private static async Task WriteAsync(CoordinationClient client, Action<Action> run)
+    {
+        // After a slow run, an actor stays away from its host until it has had some quick ones.
+        int last = 0;
+        for (int i = 0; i < 16; i++)
+            last = (await client.SetAsync("/a", new byte[1])).Version;
+
+        List<Task<Stat>> sets = [];
+        run(() => sets.AddRange(
+            Enumerable.Range(last, Writes).Select(version => client.SetAsync("/a", new byte[1], version).AsTask())));
+
+        Assert.Equal(Enumerable.Range(last + 1, Writes), (await Task.WhenAll(sets)).Select(stat => stat.Version));
+    }
+
+    /// <summary>Runs one item at a time, and counts the commands that each applies.</summary>
+    private sealed class CountingHost : IWorkScheduler
+    {
+        private readonly Lock _gate = new();
+        private int _inRun;
+
+        public int MostInRun { get; private set; }
+
+        public void Count()
+        {
+            if (HostThread.Current == this)
+                MostInRun = Math.Max(MostInRun, ++_inRun);
+        }
+
+        public void Post(IThreadPoolWorkItem item) =>
+            WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(() => Run(item.Execute)));
+
+        public void Run(Action work)
+        {
+            lock (_gate)
+            {
+                (HostThread.Current, _inRun) = (this, 0);
+                try
+                {
+                    work();
+                }
+                finally
+                {
+                    HostThread.Current = null;
+                }
+            }
+        }
+    }
+
+    private sealed class HostedOutputs : IReplicaObserver
+    {
+        public int Commits { get; private set; }
+
+        public void OnStarted(RaftCore core)
+        {
+            // Only outputs count.
+        }
+
+        public void OnOutput(RaftOutput output) =>
+            Commits += output is RaftOutput.Apply && HostThread.Current is not null ? 1 : 0;
+
+        public void OnWritten(RaftOutput.Append append)
+        {
+            // Only outputs count.
+        }
+    }
+}

@@ -1,6 +1,5 @@
 using System.Net;
 using Coordination.Ensemble;
-using Coordination.Raft;
 using Coordination.Tests.Transports.Tcp;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
@@ -24,14 +23,12 @@ public sealed class HostedReplicaTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public async Task The_thread_orders_and_applies_the_writes_of_a_busy_client()
+    public async Task The_thread_applies_the_writes_of_a_busy_client()
     {
-        var core = new HostedOutputs();
         int applied = 0;
         await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions
         {
             Directory = _directory,
-            Observer = core,
             Applied = (_, _) => applied += HostThread.Current is null ? 0 : 1,
         });
         await using CoordinationServer server = CoordinationServer.Start(
@@ -40,16 +37,16 @@ public sealed class HostedReplicaTests : IDisposable
             new TcpTransport(ConnectionString.Parse($"{server.EndPoint}")), TcpWorld.Patient);
         await client.CreateAsync("/a");
 
-        for (int round = 0; round < (HasOneThread ? MostRounds : 1) && (applied == 0 || core.Commits == 0); round++)
+        for (int round = 0; round < (HasOneThread ? MostRounds : 1) && applied == 0; round++)
             await WriteAsync(client, static begin => begin());
 
         Assert.Equal(HasOneThread, applied > 0);
-        Assert.True(core.Commits > 0 || !HasOneThread);
     }
 
     [Fact]
-    public async Task A_host_applies_a_long_batch_in_parts_and_in_order()
+    public async Task A_host_runs_the_core_and_applies_a_long_batch_in_parts()
     {
+        (bool, int) expected = (true, CoordinationEnsemble.LargestBatch);
         var host = new CountingHost();
         await using RaftReplica replica = RaftReplica.Start(
             new RaftReplicaOptions { Directory = _directory, Applied = (_, _) => host.Count() });
@@ -57,10 +54,10 @@ public sealed class HostedReplicaTests : IDisposable
             await CoordinationClient.ConnectAsync(replica.Transport, TcpWorld.Patient);
         await client.CreateAsync("/a");
 
-        for (int round = 0; round < MostRounds && host.MostInRun < CoordinationEnsemble.LargestBatch; round++)
+        for (int round = 0; round < MostRounds && (host.HasCore, host.MostInRun) != expected; round++)
             await WriteAsync(client, host.Run);
 
-        Assert.Equal(CoordinationEnsemble.LargestBatch, host.MostInRun);
+        Assert.Equal(expected, (host.HasCore, host.MostInRun));
     }
 
     /// <summary>Makes many sets at once, each of which needs the one before it.</summary>
@@ -84,6 +81,8 @@ public sealed class HostedReplicaTests : IDisposable
         private readonly Lock _gate = new();
         private int _inRun;
 
+        public bool HasCore { get; private set; }
+
         public int MostInRun { get; private set; }
 
         public void Count()
@@ -92,8 +91,12 @@ public sealed class HostedReplicaTests : IDisposable
                 MostInRun = Math.Max(MostInRun, ++_inRun);
         }
 
-        public void Post(IThreadPoolWorkItem item) =>
+        public void Post(IThreadPoolWorkItem item)
+        {
+            if (item is CoreActor)
+                HasCore = true;
             WorkScheduler.ThreadPool.PostApart(new ActionWorkItem(() => Run(item.Execute)));
+        }
 
         public void Run(Action work)
         {
@@ -109,24 +112,6 @@ public sealed class HostedReplicaTests : IDisposable
                     HostThread.Current = null;
                 }
             }
-        }
-    }
-
-    private sealed class HostedOutputs : IReplicaObserver
-    {
-        public int Commits { get; private set; }
-
-        public void OnStarted(RaftCore core)
-        {
-            // Only outputs count.
-        }
-
-        public void OnOutput(RaftOutput output) =>
-            Commits += output is RaftOutput.Apply && HostThread.Current is not null ? 1 : 0;
-
-        public void OnWritten(RaftOutput.Append append)
-        {
-            // Only outputs count.
         }
     }
 }

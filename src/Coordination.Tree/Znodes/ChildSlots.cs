@@ -45,7 +45,12 @@ internal struct ChildSlots
     /// <summary>All entries; 0 for the free ones.</summary>
     public readonly ReadOnlySpan<ulong> Entries => _entries;
 
-    public static ulong EntryOf(Znode child) => (child.PathHash >> 32 << 32) | ZnodeAddress.Of(child).Value;
+    /// <summary>Returns an entry. The upper half of another entry can stand for the hash.</summary>
+    public static ulong EntryOf(ulong pathHash, ZnodeAddress address) => (pathHash >> 32 << 32) | address.Value;
+
+    /// <summary>Returns an entry with the slot of its child. A free entry stays free.</summary>
+    public static ulong WithSlot(ZnodeAddresses znodes, ulong entry) =>
+        EntryOf(entry, ZnodeAddress.OfSlot(znodes.SlotAt(AddressIn(entry))));
 
     public static ZnodeAddress AddressIn(ulong entry) => new((uint)entry);
 
@@ -103,13 +108,12 @@ internal struct ChildSlots
         Count++;
     }
 
-    /// <summary>Adds a child. Returns false if there is already one with this name.</summary>
+    /// <summary>Adds a child with its entry. Returns false if there is already one with this name.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public bool TryAdd(ZnodeAddresses znodes, Znode child)
+    public bool TryAdd(ZnodeAddresses znodes, Znode child, ulong added)
     {
         MakeRoom();
         ulong[] entries = _entries;
-        ulong added = EntryOf(child);
         int i = Home((uint)(added >> 32), entries.Length);
         long steps = 0;
         for (; entries[i] != 0; i = Next(i, entries.Length))
@@ -127,6 +131,13 @@ internal struct ChildSlots
 
     /// <summary>Replaces an entry, which must be in the table, by another one of the same child.</summary>
     public readonly void Replace(ulong entry, ulong next) => _entries[IndexOf(entry)] = next;
+
+    /// <summary>Replaces all places by slots.</summary>
+    public readonly void UseSlots(ZnodeAddresses znodes)
+    {
+        foreach (ref ulong entry in _entries.AsSpan())
+            entry = WithSlot(znodes, entry);
+    }
 
     /// <summary>Removes an entry, which must be in the table.</summary>
     public void Remove(ulong entry)

@@ -29,11 +29,14 @@ internal sealed class ChildTable
     private ChildSlots _undivided; // Not used while there are parts.
     private ChildSlots[]? _parts;
     private WaitingChildren? _waiting; // Null unless a child has waited since the table has parts.
-    private Dictionary<string, ZnodeAddress>? _overflow; // By name. Null unless a part was crowded.
+    private Dictionary<string, int>? _overflow; // The slots by name. Null unless a part was crowded.
 
     // The entry of the child with the greatest name, which is in no part. If that child is removed, the
     // greatest name is unknown. The entry is then 0, and each new name needs a search, until the table is empty.
     private ulong _greatest;
+
+    private bool _wasListed;
+    private bool _hasOnlySlots; // See OnListed.
 
     /// <param name="children">The number of children that fit before the table grows.</param>
     public ChildTable(int children = 0)
@@ -92,21 +95,21 @@ internal sealed class ChildTable
     [MethodImpl(MethodImplOptions.NoInlining)] // Its locals would have to be cleared for each replaced record.
     public void Replace(Znode child, Znode next)
     {
+        if (_hasOnlySlots)
+            return;
         Settle();
-        ulong entry = ChildSlots.EntryOf(child);
+        ulong entry = EntryOf(child);
         if (entry == _greatest)
-            _greatest = ChildSlots.EntryOf(next);
-        else if (_overflow?.ContainsKey(next.NameText) == true)
-            _overflow[next.NameText] = ZnodeAddress.Of(next);
-        else
-            PartOf(entry).Replace(entry, ChildSlots.EntryOf(next));
+            _greatest = EntryOf(next);
+        else if (_overflow?.ContainsKey(next.NameText) != true)
+            PartOf(entry).Replace(entry, EntryOf(next));
     }
 
     /// <summary>Removes a child, which must be in the table.</summary>
     public void Remove(Znode child)
     {
         Settle();
-        ulong entry = ChildSlots.EntryOf(child);
+        ulong entry = EntryOf(child);
         if (entry == _greatest)
             _greatest = 0;
         else if (_overflow?.Remove(child.NameText) != true)
@@ -117,6 +120,17 @@ internal sealed class ChildTable
             Unite(_parts);
     }
 
+    /// <summary>
+    /// Notes a listing. From the second one on, the table has slots and no places. <see cref="ListedNames"/> needs the
+    /// slots, and to read them from the records makes a listing of 100,000 children three times as slow.
+    /// </summary>
+    public void OnListed(ZnodeAddresses znodes)
+    {
+        if (_wasListed && !_hasOnlySlots)
+            UseSlots(znodes);
+        _wasListed = true;
+    }
+
     /// <summary>Copies the slots of all children, in no particular order.</summary>
     public void CopyTo(ZnodeAddresses znodes, Span<int> slots)
     {
@@ -125,9 +139,9 @@ internal sealed class ChildTable
             slots[Count - 1] = znodes.SlotAt(Greatest);
         if (_overflow is not null)
         {
-            foreach (ZnodeAddress address in _overflow.Values)
+            foreach (int slot in _overflow.Values)
             {
-                slots[0] = znodes.SlotAt(address);
+                slots[0] = slot;
                 slots = slots[1..];
             }
         }
@@ -145,18 +159,29 @@ internal sealed class ChildTable
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private ulong EntryOf(Znode child) =>
+        ChildSlots.EntryOf(child.PathHash, _hasOnlySlots ? ZnodeAddress.OfSlot(child.Slot) : ZnodeAddress.Of(child));
+
+    private void UseSlots(ZnodeAddresses znodes)
+    {
+        Settle();
+        (_hasOnlySlots, _greatest) = (true, ChildSlots.WithSlot(znodes, _greatest));
+        foreach (ref readonly ChildSlots part in _parts ?? new ReadOnlySpan<ChildSlots>(in _undivided))
+            part.UseSlots(znodes);
+    }
+
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static Znode FindIn(
-        Dictionary<string, ZnodeAddress> overflow, ZnodeAddresses znodes, ReadOnlySpan<char> name) =>
-        overflow.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(name, out ZnodeAddress address)
-            ? znodes[address]
+    private static Znode FindIn(Dictionary<string, int> overflow, ZnodeAddresses znodes, ReadOnlySpan<char> name) =>
+        overflow.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(name, out int slot)
+            ? znodes[ZnodeAddress.OfSlot(slot)]
             : default;
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private bool TryAddTo(Dictionary<string, ZnodeAddress> overflow, ZnodeAddresses znodes, Znode child)
+    private bool TryAddTo(Dictionary<string, int> overflow, ZnodeAddresses znodes, Znode child)
     {
         string name = child.NameText;
-        return Find(znodes, child.PathHash, name).IsNone && overflow.TryAdd(name, ZnodeAddress.Of(child));
+        return Find(znodes, child.PathHash, name).IsNone && overflow.TryAdd(name, child.Slot);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -166,13 +191,13 @@ internal sealed class ChildTable
         int order = _greatest != 0 ? Znode.CompareNames(child, znodes[Greatest]) : Count == 0 ? 1 : -1;
         if (order > 0)
         {
-            ReplaceGreatest(ChildSlots.EntryOf(child));
+            ReplaceGreatest(EntryOf(child));
             return true;
         }
 
         Settle();
         ref ChildSlots part = ref PartOf(child.PathHash);
-        bool isAdded = order != 0 && part.TryAdd(znodes, child);
+        bool isAdded = order != 0 && part.TryAdd(znodes, child, EntryOf(child));
         OverflowIfCrowded(part);
         return isAdded;
     }

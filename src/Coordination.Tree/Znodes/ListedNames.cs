@@ -5,8 +5,8 @@ namespace Coordination.Tree.Znodes;
 
 /// <summary>Lists children, with a cache of their names by their slots. The cache does not change any result.</summary>
 /// <remarks>
-/// Locks, queues and groups list nearly the same children after each change. A kept name needs no new string.
-/// A name is kept from its second listing on, so one walk through the tree leaves no strings behind.
+/// Locks, queues and groups list nearly the same children after each change. A kept name needs neither its record nor a
+/// new string. A name is kept from its second listing on, so one walk through the tree leaves no strings behind.
 /// </remarks>
 internal sealed class ListedNames(ZnodeSlots slots, ZnodeAddresses addresses)
 {
@@ -28,6 +28,8 @@ internal sealed class ListedNames(ZnodeSlots slots, ZnodeAddresses addresses)
         bool isCached = children.Count is >= FewestChildren and <= MostEntries;
         if (isCached && _entries.Length < Math.Min(slots.Length, MostEntries))
             _entries = new Entry[Math.Min(BitOperations.RoundUpToPowerOf2((uint)slots.Length), MostEntries)];
+        if (isCached)
+            children.OnListed(addresses);
 
         int[] listed = ArrayPool<int>.Shared.Rent(children.Count);
         children.CopyTo(addresses, listed);

@@ -34,5 +34,8 @@ internal readonly record struct ZnodeAddress(uint Value)
     public static ZnodeAddress Of(Znode znode) =>
         znode.Segment is > RecordPlace.NoSegment and <= LastSegment && znode.Extension is null
             ? new(PlaceBit | ((uint)znode.Segment << OffsetBits) | ((uint)znode.Offset / ZnodeHeader.Alignment))
-            : new((uint)znode.Slot);
+            : OfSlot(znode.Slot);
+
+    /// <summary>Returns the address that stays valid while a znode exists.</summary>
+    public static ZnodeAddress OfSlot(int slot) => new((uint)slot);
 }

@@ -49,10 +49,7 @@ public sealed class ZnodeAddressTests
         Cases.ForAll(3, (int seed) =>
         {
             var random = new Random(seed);
-            var state = new TreeState(TreeSettings.Default);
-            ReservedPaths.Plant(state);
-            var tree = new Orderer(new ZnodeTree(state, Zxid.None, lastTimeMs: 0));
-            tree.Create("/p");
+            (ZnodeStore store, Orderer tree) = Plant();
             for (int i = 0; i < children; i++)
                 tree.Create(PathOf(i, collide));
 
@@ -61,23 +58,22 @@ public sealed class ZnodeAddressTests
                 tree.Create(PathOf(children++, collide));
                 tree.Skip(random.Next(2 * RecordSegments.LongLifeZxids));
                 Change(tree, PathOf(children - 1 - random.Next(step % 2 == 0 ? children : 3), collide), random);
+                if (step % 1_000 == 0) // The second listing leaves only slots in the table.
+                    Assert.Equal(ExistingOf(tree, children, collide), tree.Children("/p"));
                 if (step % 400 == 0)
-                    AssertAllAreFound(state.Store);
+                    AssertAllAreFound(store);
             }
 
-            Assert.Equal(collide, state.Store.Walk("/p", out _)?.Children?.OverflowCount > 0);
+            Assert.Equal(collide, store.Walk("/p", out _)?.Children?.OverflowCount > 0);
         });
 
     [Fact]
     public void A_search_finds_the_records_that_were_moved_out_of_a_segment()
     {
         const int Children = 3_000;
-        var state = new TreeState(TreeSettings.Default);
-        ReservedPaths.Plant(state);
-        var tree = new Orderer(new ZnodeTree(state, Zxid.None, lastTimeMs: 0));
-        tree.Create("/p");
+        (ZnodeStore store, Orderer tree) = Plant();
         tree.Create("/p/stays");
-        Znode before = Assert.NotNull(state.Store.Walk("/p/stays", out int slot));
+        Znode before = Assert.NotNull(store.Walk("/p/stays", out int slot));
 
         for (int i = 0; i < Children; i++)
         {
@@ -86,8 +82,44 @@ public sealed class ZnodeAddressTests
                 tree.Delete(PathOf(i, collide: false));
         }
 
-        Assert.False(state.Store[slot].HasRecordOf(before));
-        AssertAllAreFound(state.Store);
+        Assert.False(store[slot].HasRecordOf(before));
+        AssertAllAreFound(store);
+    }
+
+    [Theory]
+    [InlineData(ListedNames.FewestChildren - 1, 2, true)]
+    [InlineData(ListedNames.FewestChildren, 1, true)]
+    [InlineData(ListedNames.FewestChildren, 2, false)]
+    [InlineData(5_000, 2, false)]
+    public void A_table_that_is_listed_again_has_slots_in_place_of_places(int children, int listings, bool hasPlaces)
+    {
+        (ZnodeStore store, Orderer tree) = Plant();
+        for (int i = 0; i < children; i++)
+            tree.Create(PathOf(i, collide: false));
+
+        for (int i = 0; i < listings; i++)
+            tree.Children("/p");
+        tree.Create("/p/later");
+
+        ChildTable? table = store.Walk("/p", out _)?.Children;
+        Assert.All([PathOf(0, collide: false), PathOf(children - 1, collide: false), "/p/later"], path =>
+            Assert.Equal(hasPlaces, table?.Guess(Assert.NotNull(store.Walk(path, out _)).PathHash).IsPlace));
+        AssertAllAreFound(store);
+    }
+
+    private static string[] ExistingOf(Orderer tree, int children, bool collide) =>
+    [
+        .. Enumerable.Range(0, children).Select(i => PathOf(i, collide)).Where(path => tree.Exists(path))
+            .Select(path => path["/p/".Length..]).Order(StringComparer.Ordinal),
+    ];
+
+    private static (ZnodeStore Store, Orderer Tree) Plant()
+    {
+        var state = new TreeState(TreeSettings.Default);
+        ReservedPaths.Plant(state);
+        var tree = new Orderer(new ZnodeTree(state, Zxid.None, lastTimeMs: 0));
+        tree.Create("/p");
+        return (state.Store, tree);
     }
 
     private static void Change(Orderer tree, string path, Random random)

@@ -86,7 +86,7 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
         {
             context.Report.Say(
                 $"{name}: MISSED: only {shares.Count} turns began without a snapshot and then had one; "
-                + "try --seconds 8 --rounds 12 --warm-up 0.5");
+                + "try --seconds 8 --rounds 12 --warm-up 0.1");
             return false;
         }
 

@@ -149,14 +149,14 @@ internal struct ChildSlots
             Resize(Math.Max(SmallestCapacity, Count * 2));
     }
 
-    /// <summary>Copies the slots of all children, in no particular order.</summary>
-    public readonly void CopyTo(ZnodeAddresses znodes, Span<int> slots)
+    /// <summary>Copies the addresses of all children, in no particular order.</summary>
+    public readonly void CopyTo(Span<ZnodeAddress> children)
     {
         int written = 0;
         foreach (ulong entry in _entries)
         {
             if (entry != 0)
-                slots[written++] = znodes.SlotAt(AddressIn(entry));
+                children[written++] = AddressIn(entry);
         }
     }
 

@@ -131,31 +131,31 @@ internal sealed class ChildTable
         _wasListed = true;
     }
 
-    /// <summary>Copies the slots of all children, in no particular order.</summary>
-    public void CopyTo(ZnodeAddresses znodes, Span<int> slots)
+    /// <summary>Copies the addresses of all children, in no particular order.</summary>
+    public void CopyTo(Span<ZnodeAddress> children)
     {
         Settle();
         if (_greatest != 0)
-            slots[Count - 1] = znodes.SlotAt(Greatest);
+            children[Count - 1] = Greatest;
         if (_overflow is not null)
         {
             foreach (int slot in _overflow.Values)
             {
-                slots[0] = slot;
-                slots = slots[1..];
+                children[0] = ZnodeAddress.OfSlot(slot);
+                children = children[1..];
             }
         }
 
         if (_parts is null)
         {
-            _undivided.CopyTo(znodes, slots);
+            _undivided.CopyTo(children);
             return;
         }
 
         foreach (ref readonly ChildSlots part in _parts.AsSpan())
         {
-            part.CopyTo(znodes, slots);
-            slots = slots[part.Count..];
+            part.CopyTo(children);
+            children = children[part.Count..];
         }
     }
 

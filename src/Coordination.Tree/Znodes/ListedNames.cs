@@ -31,12 +31,12 @@ internal sealed class ListedNames(ZnodeSlots slots, ZnodeAddresses addresses)
         if (isCached)
             children.OnListed(addresses);
 
-        int[] listed = ArrayPool<int>.Shared.Rent(children.Count);
-        children.CopyTo(addresses, listed);
+        ZnodeAddress[] listed = ArrayPool<ZnodeAddress>.Shared.Rent(children.Count);
+        children.CopyTo(listed);
         string[] names = new string[children.Count];
         for (int i = 0; i < names.Length; i++)
-            names[i] = isCached ? NameIn(listed[i]) : slots[listed[i]].NameText;
-        ArrayPool<int>.Shared.Return(listed);
+            names[i] = isCached ? NameIn(addresses.SlotAt(listed[i])) : addresses[listed[i]].NameText;
+        ArrayPool<ZnodeAddress>.Shared.Return(listed);
         return names;
     }
 

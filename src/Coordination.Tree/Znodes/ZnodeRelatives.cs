@@ -67,10 +67,10 @@ internal static class ZnodeRelatives
             if (znode.Children is not { } children)
                 continue;
 
-            int[] slots = new int[children.Count];
-            children.CopyTo(store.Addresses, slots);
-            foreach (int slot in slots)
-                waiting.Push(store[slot]);
+            var addresses = new ZnodeAddress[children.Count];
+            children.CopyTo(addresses);
+            foreach (ZnodeAddress address in addresses)
+                waiting.Push(store.Addresses[address]);
         }
 
         return (znodes, bytes);

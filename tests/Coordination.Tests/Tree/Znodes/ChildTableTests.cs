@@ -69,9 +69,7 @@ public sealed class ChildTableTests
 
         bool HoldsFrom(int first)
         {
-            int[] listed = new int[table.Count];
-            table.CopyTo(znodes, listed);
-            return places[first..].SequenceEqual(listed.Order())
+            return places[first..].SequenceEqual(SlotsIn(table))
                 && table.NameLength == children[first..].Sum(child => (long)child.NameLength)
                 && Enumerable.Range(0, Many).All(i => Find(i) == (i < first ? 0 : places[i]));
         }
@@ -117,12 +115,7 @@ public sealed class ChildTableTests
                 table.Remove(child);
         }
 
-        void AssertListed()
-        {
-            int[] listed = new int[table.Count];
-            table.CopyTo(znodes, listed);
-            Assert.Equal(places, listed.Order());
-        }
+        void AssertListed() => Assert.Equal(places, SlotsIn(table));
     }
 
     [Fact]
@@ -145,15 +138,20 @@ public sealed class ChildTableTests
 
     private static bool Agree(ChildTable table, ZnodeAddresses znodes, Dictionary<string, int> model, bool collide)
     {
-        int[] listed = new int[table.Count];
-        table.CopyTo(znodes, listed);
-        return model.Values.Order().SequenceEqual(listed.Order())
+        return model.Values.Order().SequenceEqual(SlotsIn(table))
             && table.NameLength == model.Keys.Sum(name => name.Length)
             && Enumerable.Range(0, 64).Select(i => $"{i}").All(FindsAsTheModelDoes);
 
         bool FindsAsTheModelDoes(string name) =>
             SlotOf(table.Find(znodes, HashOf(name, collide), name)) == model.GetValueOrDefault(name)
             && table.Has(znodes, HashOf(name, collide), name) == model.ContainsKey(name);
+    }
+
+    private static IEnumerable<int> SlotsIn(ChildTable table)
+    {
+        var listed = new ZnodeAddress[table.Count];
+        table.CopyTo(listed);
+        return listed.Select(address => address.Slot).Order();
     }
 
     private static int SlotOf(Znode found) => found.IsNone ? 0 : found.Slot;

@@ -12,7 +12,10 @@ internal sealed class ActorHost
     /// <summary>With fewer pending commands the host mostly sleeps, and waking it would delay the answers.</summary>
     public const int FewestCommands = 32;
 
-    /// <summary>One run of the core may take all pending commands, and the host answers no ping meanwhile.</summary>
+    /// <summary>
+    /// One run of the core takes all new commands, and the host answers no ping meanwhile. A few sockets may add theirs
+    /// after this limit was checked.
+    /// </summary>
     public const int MostCommands = 4_096;
 
     /// <inheritdoc cref="MostCommands" />

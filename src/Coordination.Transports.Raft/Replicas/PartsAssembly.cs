@@ -103,7 +103,7 @@ internal sealed partial class PartsAssembly(
     {
         CoordinationEnsemble ensemble = front.Ensemble;
 
-        // Without a cluster the core keeps no applied entry. A trim would ask the disk for its room, which may block.
+        // Without a cluster the core drops applied entries by itself. A trim asks the disk, which may block a host.
         SnapshotPolicy policy =
             front.IsAlone ? options.Snapshots with { BytesPerTrim = long.MaxValue } : options.Snapshots;
         var snapshots = new Snapshots(ensemble, directory.Snapshots, parts, restored, policy, _random);

@@ -12,7 +12,7 @@ namespace Coordination.Tests.Transports.Raft;
 /// </summary>
 public sealed class LateAssemblyTests : IDisposable
 {
-    // With this heap, 16 MiB bring the first trimming and several segments. A snapshot is due every 8 MiB.
+    // With this heap, 16 MiB bring several segments. A snapshot is due every 8 MiB.
     private const string Cap = "DOTNET_GCHeapHardLimit=0x8000000";
     private const int LeastWrites = 100;
     private const int DataBytes = 200_000;
@@ -22,7 +22,7 @@ public sealed class LateAssemblyTests : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
-    public async Task The_first_snapshot_and_the_first_trimming_load_none()
+    public async Task The_first_segments_and_the_first_snapshot_load_none()
     {
         if (!OperatingSystem.IsLinux())
             throw TestPlatform.Needs("Linux");
@@ -41,7 +41,7 @@ public sealed class LateAssemblyTests : IDisposable
                 Assert.Equal(ErrorCode.Ok, (await client.ReadHeaderAsync()).Code);
             }
 
-            Assert.Contains("Coordination.Tree.dll", before);
+            Assert.Contains("System.IO.FileSystem.DriveInfo.dll", before); // A member needs it to trim its log.
             Assert.Empty(AssembliesOf(server).Except(before));
         }
         finally

@@ -69,6 +69,31 @@ public sealed class PolledSocketTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_socket_that_has_more_lets_the_work_of_its_host_go_first()
+    {
+        _client.Send([1, 2]);
+        byte[] room = new byte[1];
+        Assert.Equal(1, await _polled.ReceiveAsync(room));
+
+        (bool IsHost, bool HasWaited) seen = await ReceiveBehindWorkAsync();
+
+        Assert.Equal(Environment.ProcessorCount < 4, seen.IsHost);
+        Assert.True(seen.HasWaited || !seen.IsHost);
+        Assert.Equal([2], room);
+
+        async Task<(bool, bool)> ReceiveBehindWorkAsync()
+        {
+            await new LaterTurn(_polled.Scheduler);
+            IWorkScheduler? host = HostThread.Current;
+            host?.Post(static () => { });
+            ValueTask<int> receiving = _polled.ReceiveAsync(room);
+            bool hasWaited = !receiving.IsCompleted;
+            await receiving;
+            return (host is not null, hasWaited);
+        }
+    }
+
+    [Fact]
     public async Task Without_room_it_waits_and_receives_nothing()
     {
         ValueTask<int> waiting = _polled.ReceiveAsync(Memory<byte>.Empty);

@@ -117,11 +117,11 @@ internal sealed class ImportedTree(ulong pathSeed)
 
     public void Delete(string path, long zxid)
     {
-        Znode? znode = Find(path, out ReadOnlySpan<char> name, out int parentSlot);
+        Znode? znode = Find(path, out _, out int parentSlot);
         if (parentSlot < 0)
             return;
-        if (znode is not null)
-            DeleteWithAllBelow(name, parentSlot);
+        if (znode is { } found)
+            DeleteWithAllBelow(found.Slot);
         Znode parent = Store[parentSlot];
         Store.Replace(parentSlot, parent.With(parent.Extended with
         {
@@ -183,18 +183,14 @@ internal sealed class ImportedTree(ulong pathSeed)
     }
 
     // The snapshot may already have the children of a later znode with the same path.
-    private void DeleteWithAllBelow(ReadOnlySpan<char> name, int parentSlot)
+    private void DeleteWithAllBelow(int top)
     {
-        Store.FindChild(Store[parentSlot], name, out int top);
         List<int> slots = [top];
         for (int i = 0; i < slots.Count; i++)
         {
             Znode znode = Store[slots[i]];
             foreach (string child in Store.NamesOfChildren(znode))
-            {
-                Store.FindChild(znode, child, out int slot);
-                slots.Add(slot);
-            }
+                slots.Add(Store.FindChild(znode, child)!.Value.Slot); // Not null: it is listed.
         }
 
         for (int i = slots.Count - 1; i >= 0; i--)
@@ -213,7 +209,7 @@ internal sealed class ImportedTree(ulong pathSeed)
         int nameStart = path.LastIndexOf('/') + 1;
         name = path.AsSpan(nameStart);
         if (Store.Walk(path.AsSpan(0, Math.Max(0, nameStart - 1)), out parentSlot) is { } parent)
-            return Store.FindChild(parent, name, out _);
+            return Store.FindChild(parent, name);
         parentSlot = -1;
         return null;
     }

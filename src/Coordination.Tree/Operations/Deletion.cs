@@ -21,14 +21,14 @@ internal static class Deletion
             return ErrorCode.NoNode;
         if (!tree.Acls.Allows(parent.AclId, Permissions.Delete, context.Caller))
             return ErrorCode.NoAuth;
-        if (tree.Store.FindChild(parent, path.AsSpan(nameStart), out int slot) is not { } znode)
+        if (tree.Store.FindChild(parent, path.AsSpan(nameStart)) is not { } znode)
             return ErrorCode.NoNode;
         if (!Versions.Matches(znode.Version, request.Version))
             return ErrorCode.BadVersion;
         if (znode.NumChildren > 0)
             return ErrorCode.NotEmpty;
 
-        Delete(tree, context, slot, request.Path);
+        Delete(tree, context, znode.Slot, request.Path);
         return ErrorCode.Ok;
     }
 

@@ -124,13 +124,13 @@ internal sealed class QuotaKeeper(ZnodeStore store)
         var waiting = new Stack<(Znode Mirror, string Owner)>([(store[RootSlot], "")]);
         while (waiting.TryPop(out (Znode Mirror, string Owner) next))
         {
-            bool hasQuota = next.Owner.Length > 0 && store.FindChild(next.Mirror, LimitsName, out _) is not null;
+            bool hasQuota = next.Owner.Length > 0 && store.FindChild(next.Mirror, LimitsName) is not null;
             foreach (string name in store.NamesOfChildren(next.Mirror))
             {
                 // Not null: its name is in the list of children.
-                Znode child = store.FindChild(next.Mirror, name, out int slot)!.Value;
+                Znode child = store.FindChild(next.Mirror, name)!.Value;
                 if (name == StatsName && hasQuota)
-                    Recount(next.Owner, slot);
+                    Recount(next.Owner, child.Slot);
                 else
                     waiting.Push((child, $"{next.Owner}/{name}"));
             }
@@ -157,10 +157,10 @@ internal sealed class QuotaKeeper(ZnodeStore store)
             int start = end + 1;
             int length = path[start..].IndexOf('/');
             end = length < 0 ? path.Length : start + length;
-            if (store.FindChild(mirror, path[start..end], out _) is not { } child)
+            if (store.FindChild(mirror, path[start..end]) is not { } child)
                 break;
             mirror = child;
-            if (store.FindChild(mirror, LimitsName, out _) is not null)
+            if (store.FindChild(mirror, LimitsName) is not null)
                 (prefixLength, quota) = (end, mirror);
         }
 
@@ -169,9 +169,11 @@ internal sealed class QuotaKeeper(ZnodeStore store)
 
     private bool TryRead(Znode quota, string name, out QuotaFigures figures, out int slot)
     {
-        figures = default;
-        return store.FindChild(quota, name, out slot) is { } znode
-            && QuotaFigures.TryParse(znode.DataSpan, out figures);
+        (figures, slot) = (default, 0);
+        if (store.FindChild(quota, name) is not { } znode)
+            return false;
+        slot = znode.Slot;
+        return QuotaFigures.TryParse(znode.DataSpan, out figures);
     }
 
     private static bool IsPast(long added, long used, long hard) =>

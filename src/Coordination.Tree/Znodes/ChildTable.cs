@@ -26,8 +26,8 @@ internal sealed class ChildTable
     /// <summary>At this number of children the parts are united again.</summary>
     private const int FewestDivided = 1_024;
 
-    private ChildSlots _undivided; // Not used while there are parts.
-    private ChildSlots[]? _parts;
+    private ChildEntries _undivided; // Not used while there are parts.
+    private ChildEntries[]? _parts;
     private WaitingChildren? _waiting; // Null unless a child has waited since the table has parts.
     private Dictionary<string, int>? _overflow; // The slots by name. Null unless a part was crowded.
 
@@ -44,7 +44,7 @@ internal sealed class ChildTable
         if (children > MostUndivided)
             _parts = MakeParts(children);
         else
-            _undivided = new ChildSlots(children);
+            _undivided = new ChildEntries(children);
     }
 
     public int Count { get; private set; }
@@ -55,9 +55,9 @@ internal sealed class ChildTable
     /// <summary>The number of children that are not found by their path hashes.</summary>
     public int OverflowCount => _overflow?.Count ?? 0;
 
-    private ZnodeAddress Greatest => ChildSlots.AddressIn(_greatest);
+    private ZnodeAddress Greatest => ChildEntries.AddressIn(_greatest);
 
-    /// <inheritdoc cref="ChildSlots.Find" />
+    /// <inheritdoc cref="ChildEntries.Find" />
     public Znode Find(ZnodeAddresses znodes, ulong pathHash, ReadOnlySpan<char> name)
     {
         if (_greatest >> 32 == pathHash >> 32 && _greatest != 0 && znodes[Greatest].IsNamed(name))
@@ -68,10 +68,10 @@ internal sealed class ChildTable
         return !child.IsNone || _overflow is null ? child : FindIn(_overflow, znodes, name);
     }
 
-    /// <inheritdoc cref="ChildSlots.Touch" />
+    /// <inheritdoc cref="ChildEntries.Touch" />
     public int Touch(ulong pathHash) => PartOf(pathHash).Touch(pathHash);
 
-    /// <inheritdoc cref="ChildSlots.Guess" />
+    /// <inheritdoc cref="ChildEntries.Guess" />
     public ZnodeAddress Guess(ulong pathHash) =>
         _greatest >> 32 == pathHash >> 32 ? Greatest : PartOf(pathHash).Guess(pathHash);
 
@@ -152,7 +152,7 @@ internal sealed class ChildTable
             return;
         }
 
-        foreach (ref readonly ChildSlots part in _parts.AsSpan())
+        foreach (ref readonly ChildEntries part in _parts.AsSpan())
         {
             part.CopyTo(children);
             children = children[part.Count..];
@@ -161,13 +161,13 @@ internal sealed class ChildTable
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ulong EntryOf(Znode child) =>
-        ChildSlots.EntryOf(child.PathHash, _hasOnlySlots ? ZnodeAddress.OfSlot(child.Slot) : ZnodeAddress.Of(child));
+        ChildEntries.EntryOf(child.PathHash, _hasOnlySlots ? ZnodeAddress.OfSlot(child.Slot) : ZnodeAddress.Of(child));
 
     private void UseSlots(ZnodeAddresses znodes)
     {
         Settle();
-        (_hasOnlySlots, _greatest) = (true, ChildSlots.WithSlot(znodes, _greatest));
-        foreach (ref readonly ChildSlots part in _parts ?? new ReadOnlySpan<ChildSlots>(in _undivided))
+        (_hasOnlySlots, _greatest) = (true, ChildEntries.WithSlot(znodes, _greatest));
+        foreach (ref readonly ChildEntries part in _parts ?? new ReadOnlySpan<ChildEntries>(in _undivided))
             part.UseSlots(znodes);
     }
 
@@ -196,7 +196,7 @@ internal sealed class ChildTable
         }
 
         Settle();
-        ref ChildSlots part = ref PartOf(child.PathHash);
+        ref ChildEntries part = ref PartOf(child.PathHash);
         bool isAdded = order != 0 && part.TryAdd(znodes, child, EntryOf(child));
         OverflowIfCrowded(part);
         return isAdded;
@@ -205,13 +205,13 @@ internal sealed class ChildTable
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Place(ulong entry)
     {
-        ref ChildSlots part = ref PartOf(entry);
+        ref ChildEntries part = ref PartOf(entry);
         part.Add(entry);
         OverflowIfCrowded(part);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void OverflowIfCrowded(in ChildSlots part)
+    private void OverflowIfCrowded(in ChildEntries part)
     {
         if (part.IsCrowded)
             _overflow ??= new(StringComparer.Ordinal);
@@ -220,7 +220,7 @@ internal sealed class ChildTable
     // An entry contains the upper half of the hash too. The lower bits of that half select the part, and the upper bits
     // the place in the part.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ref ChildSlots PartOf(ulong pathHash)
+    private ref ChildEntries PartOf(ulong pathHash)
     {
         if (_parts is null)
             return ref _undivided;
@@ -269,21 +269,21 @@ internal sealed class ChildTable
     {
         if (Count != MostUndivided || _parts is not null)
             return;
-        ChildSlots all = _undivided;
+        ChildEntries all = _undivided;
         _undivided = default;
         _parts = MakeParts(Count + (Count / 2));
         Take(all);
     }
 
-    private void Unite(ChildSlots[] parts)
+    private void Unite(ChildEntries[] parts)
     {
-        _undivided = new ChildSlots(Count);
+        _undivided = new ChildEntries(Count);
         (_parts, _waiting) = (null, null);
-        foreach (ref readonly ChildSlots part in parts.AsSpan())
+        foreach (ref readonly ChildEntries part in parts.AsSpan())
             Take(part);
     }
 
-    private void Take(in ChildSlots others)
+    private void Take(in ChildEntries others)
     {
         foreach (ulong entry in others.Entries)
         {
@@ -292,13 +292,13 @@ internal sealed class ChildTable
         }
     }
 
-    private static ChildSlots[] MakeParts(int children)
+    private static ChildEntries[] MakeParts(int children)
     {
         // An eighth more than the average, so that hardly any part has to grow.
         int each = children / Parts * 9 / 8;
-        var parts = new ChildSlots[Parts];
-        foreach (ref ChildSlots part in parts.AsSpan())
-            part = new ChildSlots(each, isPart: true);
+        var parts = new ChildEntries[Parts];
+        foreach (ref ChildEntries part in parts.AsSpan())
+            part = new ChildEntries(each, isPart: true);
         return parts;
     }
 }

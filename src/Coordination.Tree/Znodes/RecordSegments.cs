@@ -14,9 +14,9 @@ namespace Coordination.Tree.Znodes;
 /// most (Rosenblum and Ousterhout's log-structured file system cleans its segments in this way).</para>
 /// </remarks>
 /// <param name="slots">The znodes. A record is live if its slot refers to it.</param>
-/// <param name="addresses">The addresses that have to follow a record when it moves.</param>
-/// <param name="found">The cache that has to follow it too.</param>
-internal sealed class RecordSegments(ZnodeSlots slots, ZnodeAddresses addresses, PathCache found)
+/// <param name="addresses">The addresses, which need the array of each segment.</param>
+/// <param name="references">All that has to follow a record when it moves.</param>
+internal sealed class RecordSegments(ZnodeSlots slots, ZnodeAddresses addresses, ZnodeReferences references)
 {
     /// <summary>A longer record has an array of its own, so that a read need not copy its data.</summary>
     public const int LongestRecord = 512;
@@ -142,13 +142,8 @@ internal sealed class RecordSegments(ZnodeSlots slots, ZnodeAddresses addresses,
     private void MoveIfLive(Znode record)
     {
         Znode current = slots[record.Slot];
-        if (current.IsNone || !current.HasRecordOf(record))
-            return;
-
-        Znode moved = current.CopyTo(Reserve(current.RecordBytes));
-        slots.Replace(record.Slot, moved);
-        addresses.OnReplaced(current, moved);
-        found.Replace(record.Slot, moved);
+        if (!current.IsNone && current.HasRecordOf(record))
+            references.Replace(record.Slot, current, current.CopyTo(Reserve(current.RecordBytes)));
     }
 
     private void Drop(Segment segment)

@@ -6,7 +6,7 @@ namespace Coordination.Tree.Znodes;
 /// <remarks>
 /// Most znodes of a large tree are in a segment and have no extension. A search for such a znode waits for memory
 /// twice, for the table and for the record. With the slot between them it would wait three times. The address changes
-/// when the record moves: see <see cref="ZnodeAddresses.OnReplaced"/>.
+/// when the record moves: see <see cref="ZnodeReferences.Replace"/>.
 /// </remarks>
 /// <param name="Value">A slot; or the highest bit, the segment, and the offset in units of the alignment.</param>
 internal readonly record struct ZnodeAddress(uint Value)

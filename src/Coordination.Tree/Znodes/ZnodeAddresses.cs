@@ -2,12 +2,13 @@ using System.Runtime.CompilerServices;
 
 namespace Coordination.Tree.Znodes;
 
-/// <summary>Finds znodes by their addresses, and keeps the addresses in the tables of children current.</summary>
+/// <summary>Finds znodes by their addresses.</summary>
 /// <param name="slots">The znodes.</param>
 internal sealed class ZnodeAddresses(ZnodeSlots slots)
 {
     // The arrays of the segments by their numbers, with gaps. While a snapshot is loaded, one thread adds segments and
     // another one reads this array. The reader needs only earlier segments, and a larger array is filled first.
+    // RecordSegments has the same arrays, but a search would have to read one more object there.
     private byte[]?[] _segments = [];
 
     /// <summary>Returns the znode at an address from a table of children.</summary>
@@ -30,14 +31,5 @@ internal sealed class ZnodeAddresses(ZnodeSlots slots)
         if (number >= _segments.Length)
             Array.Resize(ref _segments, 2 * number);
         _segments[number] = bytes;
-    }
-
-    /// <summary>Updates the table of a znode's parent. Call it whenever the znode in a slot is replaced.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void OnReplaced(Znode previous, Znode next)
-    {
-        // Not null: a znode with a child has a table of children.
-        if (ZnodeAddress.Of(previous) != ZnodeAddress.Of(next) && next.Slot != ZnodeStore.RootSlot)
-            slots[next.ParentSlot].Children!.Replace(previous, next);
     }
 }

@@ -20,6 +20,7 @@ internal sealed class ZnodeStore
     private readonly AclTable _acls;
     private readonly DigestSum _digests;
     private readonly PathCache _found = new();
+    private readonly ZnodeReferences _references;
 
     private ZnodeJournal? _journal;
     private ulong _rootHash;
@@ -29,8 +30,9 @@ internal sealed class ZnodeStore
     {
         _acls = acls;
         _digests = new DigestSum(_slots, acls);
+        _references = new ZnodeReferences(_slots, _found);
         Addresses = new ZnodeAddresses(_slots);
-        Segments = new RecordSegments(_slots, Addresses, _found);
+        Segments = new RecordSegments(_slots, Addresses, _references);
         LookAhead = new LookAhead(_slots, Addresses, _found);
         CachedLookAhead = new CachedLookAhead(_slots, _found, LookAhead);
         Names = new ListedNames(_slots, Addresses);
@@ -94,22 +96,25 @@ internal sealed class ZnodeStore
             int slash = rest.IndexOf('/');
             ReadOnlySpan<char> name = slash < 0 ? rest : rest[..slash];
             pathHash = PathHash.Child(pathHash, name);
-            if (FindChild(znode, pathHash, name, out slot) is not { } child)
+            if (FindChild(znode, pathHash, name) is not { } child)
                 return null;
             if (slash < 0)
+            {
+                slot = child.Slot;
                 return child;
+            }
+
             znode = child;
             rest = rest[(slash + 1)..];
         }
     }
 
-    public Znode? FindChild(Znode parent, ReadOnlySpan<char> name, out int slot) =>
-        FindChild(parent, PathHash.Child(parent.PathHash, name), name, out slot);
+    public Znode? FindChild(Znode parent, ReadOnlySpan<char> name) =>
+        FindChild(parent, PathHash.Child(parent.PathHash, name), name);
 
-    public Znode? FindChild(Znode parent, ulong pathHash, ReadOnlySpan<char> name, out int slot)
+    public Znode? FindChild(Znode parent, ulong pathHash, ReadOnlySpan<char> name)
     {
         Znode child = parent.Children is { } children ? children.Find(Addresses, pathHash, name) : default;
-        slot = child.IsNone ? RootSlot : child.Slot;
         return child.IsNone ? null : child;
     }
 
@@ -145,7 +150,7 @@ internal sealed class ZnodeStore
     public int Link(Znode znode)
     {
         int slot = _slots.Take(znode);
-        if (!ChildrenOf(znode).TryAdd(Addresses, znode))
+        if (!_references.TableOf(znode).TryAdd(Addresses, znode))
             throw new InvalidOperationException($"The name '{znode.NameText}' exists already.");
         CountIn(slot, znode);
         _found.MakeRoomFor(Count);
@@ -161,7 +166,7 @@ internal sealed class ZnodeStore
     public bool TryLink(Znode znode)
     {
         int slot = _slots.Take(znode);
-        if (!ChildrenOf(znode).TryAdd(Addresses, znode))
+        if (!_references.TableOf(znode).TryAdd(Addresses, znode))
             return false;
         CountIn(slot, znode);
         _found.MakeRoomFor(Count);
@@ -173,7 +178,7 @@ internal sealed class ZnodeStore
     {
         Znode znode = _slots[slot];
         CountOut(slot, znode);
-        ChildrenOf(znode).Remove(znode);
+        _references.TableOf(znode).Remove(znode);
         _found.Remove(slot, znode);
         Names.Remove(slot);
         _slots.Free(slot);
@@ -186,9 +191,7 @@ internal sealed class ZnodeStore
     /// <summary>Like the other method, for a caller that has the current record. It saves a read of memory.</summary>
     public void Replace(int slot, Znode previous, Znode next)
     {
-        _slots.Replace(slot, next);
-        Addresses.OnReplaced(previous, next);
-        _found.Replace(slot, next);
+        _references.Replace(slot, previous, next);
         _digests.Replace(slot, previous, next);
         ContentBytes += next.ContentBytes - previous.ContentBytes;
         if (!previous.HasRecordOf(next))
@@ -356,9 +359,6 @@ internal sealed class ZnodeStore
         _journal is null && znode.Extension is { } extension && extension.Captures == _slots.Captures
             ? extension
             : null;
-
-    // Not null: a znode with a child has a table of children.
-    private ChildTable ChildrenOf(Znode child) => _slots[child.ParentSlot].Children!;
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void CountIn(int slot, Znode znode)

@@ -19,6 +19,13 @@ internal sealed class Orderer(ZnodeTree tree)
     {
     }
 
+    /// <summary>Begins a tree in a state that the test can look into.</summary>
+    public static Orderer Plant(TreeState state)
+    {
+        ReservedPaths.Plant(state);
+        return new Orderer(new ZnodeTree(state, Zxid.None, lastTimeMs: 0));
+    }
+
     public ZnodeTree Tree { get; set; } = tree;
 
     public long NowMs { get; set; } = 1_000_000;

@@ -99,7 +99,8 @@ public sealed class CollidingNameTests
         return loaded;
     }
 
-    private static string Name(int number) => $"{Cancelling}{number:D4}";
+    /// <summary>Returns one of 10,000 names with the same hash.</summary>
+    internal static string Name(int number) => $"{Cancelling}{number:D4}";
 
     private static Znode Make(string name, ulong hash) =>
         new(name, [], new ZnodeHeader(hash, 0, AclTable.OpenId, 0, 0));

@@ -13,11 +13,7 @@ public sealed class OverwriteTests
     private readonly TreeState _state = new(TreeSettings.Default);
     private readonly Orderer _tree;
 
-    public OverwriteTests()
-    {
-        ReservedPaths.Plant(_state);
-        _tree = new Orderer(new ZnodeTree(_state, Zxid.None, lastTimeMs: 0));
-    }
+    public OverwriteTests() => _tree = Orderer.Plant(_state);
 
     public static TheoryData<int> Lengths => [100, 1_000, 2_000];
 

@@ -17,7 +17,7 @@ public sealed class RecordSegmentsTests
     private readonly TreeState _state = new(TreeSettings.Default);
     private readonly Orderer _tree;
 
-    public RecordSegmentsTests() => _tree = Plant(_state);
+    public RecordSegmentsTests() => _tree = Orderer.Plant(_state);
 
     private long AllocatedBytes => _state.Store.Segments.AllocatedBytes;
 
@@ -25,7 +25,7 @@ public sealed class RecordSegmentsTests
     public void Records_that_move_change_no_answer_no_image_and_no_digest() => Cases.ForAll(40, (int seed) =>
     {
         var random = new Random(seed);
-        Orderer tree = Plant(new TreeState(TreeSettings.Default));
+        Orderer tree = Orderer.Plant(new TreeState(TreeSettings.Default));
         tree.Session = tree.Open();
         var model = new Dictionary<string, (string Data, Stat Stat)>();
         var answers = new List<(ReadOnlyMemory<byte> Kept, string Data)>();
@@ -248,12 +248,6 @@ public sealed class RecordSegmentsTests
             Assert.Equal(ErrorCode.Ok, tree.Delete(path));
             model.Remove(path);
         }
-    }
-
-    private static Orderer Plant(TreeState state)
-    {
-        ReservedPaths.Plant(state);
-        return new Orderer(new ZnodeTree(state, Zxid.None, lastTimeMs: 0));
     }
 
     // Every seventh name is not ASCII.

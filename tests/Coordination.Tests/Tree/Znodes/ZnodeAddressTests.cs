@@ -11,9 +11,6 @@ public sealed class ZnodeAddressTests
     private const int Slot = 7;
     private const int LastOffset = RecordSegments.LargestSegment - ZnodeHeader.Bytes;
 
-    // These characters make a factor of the hash 0, so the four characters after them have no effect.
-    private const string Cancelling = "\uc6e3\u9c88\u6af0\u8ebc";
-
     [Theory]
     [InlineData(1, 0), InlineData(1, LastOffset)]
     [InlineData(ZnodeAddress.LastSegment, 0), InlineData(ZnodeAddress.LastSegment, LastOffset)]
@@ -116,8 +113,7 @@ public sealed class ZnodeAddressTests
     private static (ZnodeStore Store, Orderer Tree) Plant()
     {
         var state = new TreeState(TreeSettings.Default);
-        ReservedPaths.Plant(state);
-        var tree = new Orderer(new ZnodeTree(state, Zxid.None, lastTimeMs: 0));
+        var tree = Orderer.Plant(state);
         tree.Create("/p");
         return (state.Store, tree);
     }
@@ -149,7 +145,7 @@ public sealed class ZnodeAddressTests
     }
 
     private static string PathOf(int child, bool collide) => collide && child % 2 == 0
-        ? string.Create(CultureInfo.InvariantCulture, $"/p/{Cancelling}{child:D4}")
+        ? $"/p/{CollidingNameTests.Name(child)}"
         : string.Create(CultureInfo.InvariantCulture, $"/p/{child:D4}");
 
     private static Znode Make(RecordPlace place)

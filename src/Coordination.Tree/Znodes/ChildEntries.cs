@@ -8,7 +8,7 @@ namespace Coordination.Tree.Znodes;
 /// An entry has the upper half of the child's path hash beside its <see cref="ZnodeAddress"/>. So a search reads a
 /// znode only if it is very likely the right one, and the table grows without reading any.
 /// </remarks>
-internal struct ChildSlots
+internal struct ChildEntries
 {
     private const int SmallestCapacity = 4;
 
@@ -30,7 +30,7 @@ internal struct ChildSlots
 
     /// <param name="children">The number of children that fit before the table grows.</param>
     /// <param name="isPart">Whether it is one of the parts of a large table.</param>
-    public ChildSlots(int children, bool isPart = false)
+    public ChildEntries(int children, bool isPart = false)
     {
         _isPart = isPart;
         _capacity = Math.Max(SmallestCapacity, (int)(children * 5L / 4) + 1);

@@ -42,7 +42,18 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
 
     public IReadOnlyDictionary<string, SimulatedFile> Files => _files;
 
-    public long FreeBytes { get => _isFull ? FreeBytesWhenFull : field; set; } = long.MaxValue;
+    public long FreeBytes
+    {
+        get
+        {
+            FreeBytesReads++;
+            return _isFull ? FreeBytesWhenFull : field;
+        }
+        set;
+    } = long.MaxValue;
+
+    /// <summary>How often <see cref="FreeBytes"/> was read. A real disk may block then.</summary>
+    public int FreeBytesReads { get; private set; }
 
     /// <summary>The room that a full disk reports. A real one may have some, but too little for a file.</summary>
     public long FreeBytesWhenFull { get; set; }

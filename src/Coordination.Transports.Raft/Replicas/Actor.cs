@@ -28,10 +28,11 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
     /// <inheritdoc cref="ActorThread.IActor.MayBlock" />
     protected virtual bool MayBlock => true;
 
-    /// <summary>Returns the <see cref="ActorThread.IActor.Host"/>; null if the actor never has one.</summary>
-    public Func<IWorkScheduler?>? FindHost { get; init; }
+    /// <summary>Returns the <see cref="ActorThread.IActor.Preferred"/>; null if the actor never has one.</summary>
+    public Func<IWorkScheduler?>? FindPreferred { get; init; }
 
-    IWorkScheduler? ActorThread.IActor.Host => scheduler == WorkScheduler.ThreadPool ? FindHost?.Invoke() : null;
+    IWorkScheduler? ActorThread.IActor.Preferred =>
+        scheduler == WorkScheduler.ThreadPool ? FindPreferred?.Invoke() : null;
 
     bool ActorThread.IActor.IsBrief => IsBrief;
 

@@ -7,7 +7,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// Runs actors on threads. When an actor has no more messages, the actors that it has woken run after it on the same
 /// thread. While it has more messages, they run on another thread. So a single write needs few thread switches, and
 /// under load the core, the disk and the tree work in parallel. Waking a thread costs more than most of the actors'
-/// work. An actor with a <see cref="HostThread"/> runs there instead, while it is quick.
+/// work. An actor with a <see cref="RequestThread"/> runs there instead, while it is quick.
 /// </summary>
 internal static class ActorThread
 {
@@ -15,7 +15,7 @@ internal static class ActorThread
     private static readonly TimeSpan LongestQuickRun = TimeSpan.FromMilliseconds(1);
 
     // As long as the turn of one connection. Small commands can be slow, as when each fires thousands of watches.
-    private static readonly TimeSpan LongestHostedRun = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan LongestRunBetweenRequests = TimeSpan.FromMilliseconds(10);
 
     // The actors that were woken on this thread and have not begun. Null if the thread neither runs an actor nor
     // gathers.
@@ -37,8 +37,8 @@ internal static class ActorThread
         /// <summary>Whether the next run may wait for long, however quick the last ones were.</summary>
         bool MayBlock { get; }
 
-        /// <summary>The <see cref="HostThread"/> for the next run; null for any thread.</summary>
-        IWorkScheduler? Host { get; }
+        /// <summary>The <see cref="RequestThread"/> for the next run; null for any thread.</summary>
+        IWorkScheduler? Preferred { get; }
 
         /// <summary>The duration of the last runs. A long one counts at once, and is forgotten slowly.</summary>
         TimeSpan RecentRun { get; set; }
@@ -56,7 +56,7 @@ internal static class ActorThread
     /// <summary>Starts an idle actor.</summary>
     public static void Start(IActor actor, IWorkScheduler scheduler)
     {
-        if (TryPostToHost(actor))
+        if (TryPostToPreferred(actor))
             return;
         if (_woken is { } woken)
             woken.Add(actor);
@@ -64,7 +64,9 @@ internal static class ActorThread
             scheduler.PostApart(actor);
     }
 
-    /// <summary>Runs an actor until it is idle, and then the actors that it has woken. A host runs it once.</summary>
+    /// <summary>
+    /// Runs an actor until it is idle, and then the actors that it has woken. A request thread runs it once.
+    /// </summary>
     public static void Run(IActor first, IWorkScheduler scheduler)
     {
         if (scheduler != WorkScheduler.ThreadPool)
@@ -74,7 +76,7 @@ internal static class ActorThread
                 // The simulator decides when the woken actors run.
             }
         }
-        else if (HostThread.Current is null)
+        else if (RequestThread.Current is null)
         {
             Run([first]);
         }
@@ -168,11 +170,11 @@ internal static class ActorThread
         }
     }
 
-    private static bool TryPostToHost(IActor actor)
+    private static bool TryPostToPreferred(IActor actor)
     {
-        if (actor.Host is not { } host || actor.MayBlock || actor.RecentRun >= LongestHostedRun)
+        if (actor.Preferred is not { } thread || actor.MayBlock || actor.RecentRun >= LongestRunBetweenRequests)
             return false;
-        host.Post(actor);
+        thread.Post(actor);
         return true;
     }
 
@@ -192,7 +194,7 @@ internal static class ActorThread
             while (TryRun(actor) && !actor.TryRest())
             {
                 HandOn();
-                if (TryPostToHost(actor))
+                if (TryPostToPreferred(actor))
                     break;
             }
         }

@@ -89,8 +89,8 @@ internal sealed class ApplierActor(
 
     protected override void On(List<ApplierMessage> messages)
     {
-        // The clients of a host wait for one exclusion at most, as they do if another thread applies.
-        int room = HostThread.Current is null ? int.MaxValue : CoordinationEnsemble.LargestBatch;
+        // The clients of a request thread wait for one exclusion at most, as they do if another thread applies.
+        int room = RequestThread.Current is null ? int.MaxValue : CoordinationEnsemble.LargestBatch;
         for (int i = 0; i < messages.Count; i++)
         {
             if (messages[i] is ApplierMessage.Committed committed)

@@ -103,7 +103,7 @@ internal sealed partial class PartsAssembly(
     {
         CoordinationEnsemble ensemble = front.Ensemble;
 
-        // Without a cluster the core drops applied entries by itself. A trim asks the disk, which may block a host.
+        // Without a cluster the core drops applied entries by itself. A trim asks the disk, which may block requests.
         SnapshotPolicy policy =
             front.IsAlone ? options.Snapshots with { BytesPerTrim = long.MaxValue } : options.Snapshots;
         var snapshots = new Snapshots(ensemble, directory.Snapshots, parts, restored, policy, _random);
@@ -115,7 +115,7 @@ internal sealed partial class PartsAssembly(
         {
             Backlog = new Backlog(options.BacklogBytes),
             Told = options.Applied,
-            FindHost = front.Commands.FindHost,
+            FindPreferred = front.Commands.FindPreferred,
             Behind = (leader, term, behind) => Log.ClockBehind(logger, leader, term, behind.TotalMinutes),
         };
         front.Standing.OnTermApplied(restored.Header.Position.Term);
@@ -146,7 +146,7 @@ internal sealed partial class PartsAssembly(
             core, parts, front.Exchanges, roster, changes, levels, new DeferredWrites(options.Window),
             _random.NextInt64(), _time, _scheduler, fail)
         {
-            FindHost = front.Commands.FindHost,
+            FindPreferred = front.Commands.FindPreferred,
         };
         parts.Watch = new ReplicaWatch(roster, core, parts, front.Ensemble, apart);
         parts.Inbox = new PeerInbox(parts, front.Silent, roster, levels, options.FixedPeers, OnRemoved, fail);

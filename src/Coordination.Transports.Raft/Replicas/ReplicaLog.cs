@@ -25,7 +25,7 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     // On virtual time the simulator decides when a woken actor runs.
     private readonly bool _hasThreads = WorkScheduler.For(time) == WorkScheduler.ThreadPool;
     private readonly PayloadBuffer _payloads = new();
-    private readonly ActorHost _host = new();
+    private readonly ThreadChoice _thread = new();
     private volatile bool _leads;
     private long _number = firstNumber;
 
@@ -75,7 +75,7 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
         ReadOnlyMemory<byte> payload =
             _payloads.Write(new EntryOrigin(replica, _number + 1), timed, stays: _leads && !isAlone);
         var proposed = new Proposed(++_number, origin, payload);
-        _host.OnCommand();
+        _thread.OnCommand();
         Core?.Post(new CoreMessage(null, proposed));
         (_begun, _begunBytes) = (_begun + 1, _begunBytes + payload.Length); // Last: the heap may be full.
         return false;
@@ -100,8 +100,8 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     /// Returns the thread on which the core and the applier should run now; null for any. A member of a cluster has
     /// none: its heartbeats must not wait for clients, and it also applies the commands of others.
     /// </summary>
-    public IWorkScheduler? FindHost() => isAlone
-        ? _host.For(_begun - Volatile.Read(ref _ended), _begunBytes - Volatile.Read(ref _endedBytes))
+    public IWorkScheduler? FindPreferred() => isAlone
+        ? _thread.For(_begun - Volatile.Read(ref _ended), _begunBytes - Volatile.Read(ref _endedBytes))
         : null;
 
     /// <summary>Notes that commands are over, whatever their outcome. Only the applier calls this.</summary>

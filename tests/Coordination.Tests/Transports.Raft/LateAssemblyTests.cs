@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Net;
-using Coordination.Requests;
 using Coordination.Tests.Samples;
 using Coordination.Tests.Transports.Tcp;
+using Coordination.Transports.Tcp.Client;
 
 namespace Coordination.Tests.Transports.Raft;
 
@@ -12,7 +12,7 @@ namespace Coordination.Tests.Transports.Raft;
 /// </summary>
 public sealed class LateAssemblyTests : IDisposable
 {
-    // With this heap, 16 MiB bring several segments. A snapshot is due every 8 MiB.
+    // With this heap, 16 MiB bring the first trimming and several segments. A snapshot is due every 8 MiB.
     private const string Cap = "DOTNET_GCHeapHardLimit=0x8000000";
     private const int LeastWrites = 100;
     private const int DataBytes = 200_000;
@@ -21,26 +21,27 @@ public sealed class LateAssemblyTests : IDisposable
 
     public void Dispose() => _folder.Delete(recursive: true);
 
-    [Fact]
-    public async Task The_first_segments_and_the_first_snapshot_load_none()
+    [Theory]
+    [InlineData(false), InlineData(true)] // Only a member of a cluster trims its log.
+    public async Task The_first_snapshot_and_the_first_trimming_load_none(bool isMember)
     {
         if (!OperatingSystem.IsLinux())
             throw TestPlatform.Needs("Linux");
+        string[] member = isMember ? ["--id", "1", "--peers", $"1=127.0.0.1:{FreePorts.Draw(1)[0]}"] : [];
         using Process server =
-            SampleRun.StartBy("env", [Cap], "Server", "--client-port", "0", "--data", _folder.FullName);
+            SampleRun.StartBy("env", [Cap], "Server", ["--client-port", "0", "--data", _folder.FullName, .. member]);
         try
         {
             var endPoint = IPEndPoint.Parse((await server.StandardOutput.ReadLineAsync() ?? "")["ready ".Length..]);
             await server.StandardError.ReadLineAsync(); // The thread of the log has loaded its own.
-            await using RawClient client = await RawClient.OpenAsync(endPoint, timeoutMs: 40_000);
+            await using CoordinationClient client = await CoordinationClient.ConnectAsync(
+                new TcpTransport(ConnectionString.Parse($"{endPoint}")), TcpWorld.Patient);
             string[] before = AssembliesOf(server);
 
-            for (int xid = 1; xid <= LeastWrites || _folder.GetFiles("snap/*.snap").Length == 0; xid++)
-            {
-                await client.RequestAsync(xid, new SetDataRequest("/", new byte[DataBytes], -1));
-                Assert.Equal(ErrorCode.Ok, (await client.ReadHeaderAsync()).Code);
-            }
+            for (int i = 0; i < LeastWrites || _folder.GetFiles("snap/*.snap").Length == 0; i++)
+                await client.SetAsync("/", new byte[DataBytes]);
 
+            Assert.Contains("Coordination.Tree.dll", before);
             Assert.Contains("System.IO.FileSystem.DriveInfo.dll", before); // A member needs it to trim its log.
             Assert.Empty(AssembliesOf(server).Except(before));
         }

@@ -4,15 +4,15 @@ using Coordination.Work;
 namespace Coordination.Transports.Tcp.Server.Polling;
 
 /// <summary>
-/// Items that a <see cref="SocketPoller"/> runs between its sockets, in their order: see <see cref="HostThread"/>. If
-/// they waited for the end of a round, each commit would wait for the reads of up to 64 clients.
+/// Items that a <see cref="SocketPoller"/> runs between its sockets, in their order: see <see cref="RequestThread"/>.
+/// If they waited for the end of a round, each commit would wait for the reads of up to 64 clients.
 /// </summary>
 /// <param name="wake">Ends the wait of the poller.</param>
 internal sealed class FastLane(Action wake) : IWorkScheduler
 {
     /// <summary>
-    /// The most sockets before the items run. After each socket, a replica would sync smaller batches. Its log is then
-    /// busier, but it has 3 % fewer writes, and their p99 is a sixth longer.
+    /// The most sockets before the items run. With 1, a replica would sync smaller batches. It would then have 3 %
+    /// fewer writes, and their p99 would be a sixth longer.
     /// </summary>
     public const int MostSockets = 8;
 
@@ -31,7 +31,7 @@ internal sealed class FastLane(Action wake) : IWorkScheduler
     public void Post(IThreadPoolWorkItem item)
     {
         _items.Enqueue(item);
-        if (HostThread.Current != this)
+        if (RequestThread.Current != this)
             wake();
     }
 

@@ -105,7 +105,7 @@ internal sealed class SocketPoller : IWorkScheduler
     {
         SharedThread.Mark();
         if (All.Length == 1) // With more processors, other threads can do that work at the same time.
-            HostThread.Current = _fastLane;
+            RequestThread.Current = _fastLane;
         List<SendBuffer> unsent = _unsent = [];
         while (true)
         {

@@ -118,6 +118,23 @@ public sealed class LongLogTests
         Assert.InRange(recovered.Entries.Count, least, most);
     });
 
+    [Fact]
+    public Task A_replica_without_a_cluster_trims_nothing_and_so_does_not_ask_the_disk() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new ReplicaUnderTest(simulation)
+        {
+            Configure = options => options.Snapshots = Seldom with { BytesPerTrim = Kept * DataBytes },
+        };
+        await using RunningReplica replica = world.Start();
+        await using CoordinationClient client = await ConnectAsync(simulation, replica);
+        int reads = world.Disk.FreeBytesReads;
+
+        await FillAsync(client, "/a", Znodes);
+
+        Assert.Equal(reads, world.Disk.FreeBytesReads);
+    });
+
     [Theory]
     [InlineData((byte)EntryKind.Command)]
     [InlineData((byte)EntryKind.Members)]

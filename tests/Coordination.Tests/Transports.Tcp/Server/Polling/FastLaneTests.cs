@@ -13,16 +13,7 @@ public sealed class FastLaneTests
     [Fact]
     public void Only_another_thread_has_to_wake_the_poller()
     {
-        HostThread.Current = _lane;
-        try
-        {
-            _lane.Post(static () => { });
-        }
-        finally
-        {
-            HostThread.Current = null;
-        }
-
+        RequestThreads.Run(_lane, () => _lane.Post(static () => { }));
         Assert.Equal(0, _wakes);
 
         _lane.Post(static () => { });

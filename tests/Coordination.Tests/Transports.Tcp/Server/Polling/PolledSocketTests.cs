@@ -69,27 +69,27 @@ public sealed class PolledSocketTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_socket_that_has_more_lets_the_work_of_its_host_go_first()
+    public async Task A_socket_that_has_more_lets_the_fast_lane_go_first()
     {
         _client.Send([1, 2]);
         byte[] room = new byte[1];
         Assert.Equal(1, await _polled.ReceiveAsync(room));
 
-        (bool IsHost, bool HasWaited) seen = await ReceiveBehindWorkAsync();
+        (bool IsRequestThread, bool HasWaited) seen = await ReceiveBehindWorkAsync();
 
-        Assert.Equal(Environment.ProcessorCount < 4, seen.IsHost);
-        Assert.True(seen.HasWaited || !seen.IsHost);
+        Assert.Equal(RequestThreads.HasOne, seen.IsRequestThread);
+        Assert.True(seen.HasWaited || !seen.IsRequestThread);
         Assert.Equal([2], room);
 
         async Task<(bool, bool)> ReceiveBehindWorkAsync()
         {
             await new LaterTurn(_polled.Scheduler);
-            IWorkScheduler? host = HostThread.Current;
-            host?.Post(static () => { });
+            IWorkScheduler? thread = RequestThread.Current;
+            thread?.Post(static () => { });
             ValueTask<int> receiving = _polled.ReceiveAsync(room);
             bool hasWaited = !receiving.IsCompleted;
             await receiving;
-            return (host is not null, hasWaited);
+            return (thread is not null, hasWaited);
         }
     }
 

@@ -5,20 +5,17 @@ using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Tcp.Client;
 using Coordination.Transports.Tcp.Server;
-using Coordination.Transports.Tcp.Server.Polling;
 using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft;
 
 /// <summary>A busy replica without a cluster works on the thread of its server, if that has only one.</summary>
-public sealed class HostedReplicaTests : IDisposable
+public sealed class RequestThreadTests : IDisposable
 {
     private const int Writes = 1_000;
     private const int MostRounds = 200; // Usually one is enough. A run that the machine has delayed spoils a round.
 
-    private static readonly bool HasOneThread = SocketPoller.IsAvailable && Environment.ProcessorCount < 4;
-
-    private readonly string _directory = Directory.CreateTempSubdirectory("coordination-hosted-").FullName;
+    private readonly string _directory = Directory.CreateTempSubdirectory("coordination-thread-").FullName;
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
@@ -29,7 +26,7 @@ public sealed class HostedReplicaTests : IDisposable
         await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions
         {
             Directory = _directory,
-            Applied = (_, _) => applied += HostThread.Current is null ? 0 : 1,
+            Applied = (_, _) => applied += RequestThread.Current is null ? 0 : 1,
         });
         await using CoordinationServer server = CoordinationServer.Start(
             replica.Ensemble, new() { EndPoint = new(IPAddress.Loopback, 0), UsesOwnThreads = true });
@@ -37,33 +34,33 @@ public sealed class HostedReplicaTests : IDisposable
             new TcpTransport(ConnectionString.Parse($"{server.EndPoint}")), TcpWorld.Patient);
         await client.CreateAsync("/a");
 
-        for (int round = 0; round < (HasOneThread ? MostRounds : 1) && applied == 0; round++)
+        for (int round = 0; round < (RequestThreads.HasOne ? MostRounds : 1) && applied == 0; round++)
             await WriteAsync(client, static begin => begin());
 
-        Assert.Equal(HasOneThread, applied > 0);
+        Assert.Equal(RequestThreads.HasOne, applied > 0);
     }
 
     [Fact]
-    public async Task A_host_runs_the_core_and_applies_a_long_batch_in_parts()
+    public async Task A_request_thread_runs_the_core_and_applies_a_long_batch_in_parts()
     {
         (bool, int) expected = (true, CoordinationEnsemble.LargestBatch);
-        var host = new CountingHost();
+        var thread = new CountingThread();
         await using RaftReplica replica = RaftReplica.Start(
-            new RaftReplicaOptions { Directory = _directory, Applied = (_, _) => host.Count() });
+            new RaftReplicaOptions { Directory = _directory, Applied = (_, _) => thread.Count() });
         await using CoordinationClient client =
             await CoordinationClient.ConnectAsync(replica.Transport, TcpWorld.Patient);
         await client.CreateAsync("/a");
 
-        for (int round = 0; round < MostRounds && (host.HasCore, host.MostInRun) != expected; round++)
-            await WriteAsync(client, host.Run);
+        for (int round = 0; round < MostRounds && (thread.HasCore, thread.MostInRun) != expected; round++)
+            await WriteAsync(client, thread.Run);
 
-        Assert.Equal(expected, (host.HasCore, host.MostInRun));
+        Assert.Equal(expected, (thread.HasCore, thread.MostInRun));
     }
 
     /// <summary>Makes many sets at once, each of which needs the one before it.</summary>
     private static async Task WriteAsync(CoordinationClient client, Action<Action> run)
     {
-        // After a slow run, an actor stays away from its host until it has had some quick ones.
+        // After a slow run, an actor stays away from its thread until it has had some quick ones.
         int last = 0;
         for (int i = 0; i < 16; i++)
             last = (await client.SetAsync("/a", new byte[1])).Version;
@@ -76,7 +73,7 @@ public sealed class HostedReplicaTests : IDisposable
     }
 
     /// <summary>Runs one item at a time, and counts the commands that each applies.</summary>
-    private sealed class CountingHost : IWorkScheduler
+    private sealed class CountingThread : IWorkScheduler
     {
         private readonly Lock _gate = new();
         private int _inRun;
@@ -87,7 +84,7 @@ public sealed class HostedReplicaTests : IDisposable
 
         public void Count()
         {
-            if (HostThread.Current == this)
+            if (RequestThread.Current == this)
                 MostInRun = Math.Max(MostInRun, ++_inRun);
         }
 
@@ -102,15 +99,8 @@ public sealed class HostedReplicaTests : IDisposable
         {
             lock (_gate)
             {
-                (HostThread.Current, _inRun) = (this, 0);
-                try
-                {
-                    work();
-                }
-                finally
-                {
-                    HostThread.Current = null;
-                }
+                _inRun = 0;
+                RequestThreads.Run(this, work);
             }
         }
     }

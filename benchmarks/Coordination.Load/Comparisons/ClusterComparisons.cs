@@ -10,6 +10,7 @@ internal static class ClusterComparisons
     private const int Large = 1_024;
 
     private static readonly ServerKind[] Others = [ServerKind.ZooKeeperCluster, ServerKind.EtcdCluster];
+    private static readonly ServerKind[] ZooKeeperAndBare = [ServerKind.ZooKeeperCluster, ServerKind.BareCluster];
     private static readonly Bar Even = new(Figures.WorstSecond, 0.5) { IsAbsolute = true, IsForEveryRound = true };
     private static readonly Bar[] OneAtATime = [Throughput(1.5, ClusterComparison.ZooKeeper), Even];
     private static readonly Bar[] ManyInFlight =
@@ -17,9 +18,10 @@ internal static class ClusterComparisons
 
     public static IComparison[] All { get; } =
     [
+        new ClusterComparison("cluster-one-set", ZooKeeperAndBare, OneSet(Small), OneSet(Large)),
         new ClusterComparison("cluster-set", Others, [.. Sets(Small), .. Sets(Large)]),
         new ClusterComparison(
-            "cluster-half", [ServerKind.ZooKeeperCluster, ServerKind.BareCluster],
+            "cluster-half", ZooKeeperAndBare,
             new ClusterLoad("10×100", Sets(10, 100, Small), new Bar(Figures.P99Us, 0.3, IsMost: true))
             {
                 IsAtHalf = true,
@@ -49,9 +51,10 @@ internal static class ClusterComparisons
         new RestartComparison("restart-aot", ServerKind.OursDurableAot, mostMs: 1_500) { MemoryRatio = 1.0 / 3 },
     ];
 
+    private static ClusterLoad OneSet(int length) => new($"1×1 of {length} B", Sets(1, 1, length), OneAtATime);
+
     private static IEnumerable<ClusterLoad> Sets(int length) =>
     [
-        new ClusterLoad($"1×1 of {length} B", Sets(1, 1, length), OneAtATime),
         new ClusterLoad($"10×1 of {length} B", Sets(10, 1, length), OneAtATime),
         new ClusterLoad($"10×100 of {length} B", Sets(10, 100, length), ManyInFlight),
         new ClusterLoad($"50×20 of {length} B", Sets(50, 20, length), ManyInFlight),

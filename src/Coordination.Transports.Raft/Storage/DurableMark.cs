@@ -13,15 +13,17 @@ internal sealed class DurableMark : IDisposable
     public const int FileBytes = 2 * SlotBytes;
     private const int SlotBytes = 4096;
     private const ulong Magic = 0x314B4D64726F6F43; // "CoordMK1", with the version of its format.
-    private const int UsedBytes = 28;               // magic u64 | batch i64 | end of the batch i64 | crc32c u32
+
+    // magic u64 | batch i64 | end of the batch i64 | crc32c u32. A later format must keep the first and the last.
+    private const int UsedBytes = 28;
 
     private readonly IStorageFile _file;
     private readonly byte[] _slot = new byte[UsedBytes];
 
-    private DurableMark(IStorageFile file)
+    private DurableMark(IStorage storage, IStorageFile file)
     {
         _file = file;
-        Batch = Math.Max(Read(0), Read(1));
+        Batch = Math.Max(Read(storage, 0), Read(storage, 1));
     }
 
     /// <summary>The last batch that was durable when the file was opened; 0 if it is not known.</summary>
@@ -38,14 +40,14 @@ internal sealed class DurableMark : IDisposable
         storage.SyncDirectory("");
     }
 
-    /// <exception cref="StorageException">The file is missing or short.</exception>
+    /// <exception cref="StorageException">The file is missing, short, or of a later version.</exception>
     public static DurableMark Open(IStorage storage)
     {
         IStorageFile? file = storage.Open(Name);
         try
         {
             if (file is { Length: >= FileBytes })
-                return new DurableMark(file);
+                return new DurableMark(storage, file);
             throw Missing(storage,
                 "If there is no better copy of a member of a cluster, replace that member. Never create the file for "
                 + "it: it may have forgotten a vote or a write that the others rely on. Only a replica without a "
@@ -59,13 +61,13 @@ internal sealed class DurableMark : IDisposable
     }
 
     /// <summary>Reads <see cref="Batch"/> from a directory that is only salvaged, and never starts again.</summary>
-    /// <exception cref="StorageException">The file is missing or short.</exception>
+    /// <exception cref="StorageException">The file is missing, short, or of a later version.</exception>
     public static long ReadForSalvage(IStorage storage)
     {
         using IStorageFile? file = storage.Open(Name);
         if (file is not { Length: >= FileBytes })
             throw Missing(storage, $"If there is no better copy, accept the loss: {HowToAccept}");
-        return new DurableMark(file).Batch;
+        return new DurableMark(storage, file).Batch;
     }
 
     /// <summary>Records that a batch is durable, and its end in the segment.</summary>
@@ -85,10 +87,16 @@ internal sealed class DurableMark : IDisposable
         $"{storage.Locate(Name)} is missing or too short, so the directory may have been copied in part, and its log "
         + $"may lack answered writes. Copy the whole directory again. {advice}");
 
-    private long Read(int slot) =>
-        _file.Read(slot * SlotBytes, _slot) == UsedBytes
-        && BinaryPrimitives.ReadUInt64LittleEndian(_slot) == Magic
-        && BinaryPrimitives.ReadUInt32LittleEndian(_slot.AsSpan(24)) == Checksum.Of(_slot.AsSpan(0, 24))
-            ? BinaryPrimitives.ReadInt64LittleEndian(_slot.AsSpan(8))
-            : 0;
+    private long Read(IStorage storage, int slot)
+    {
+        if (_file.Read(slot * SlotBytes, _slot) != UsedBytes
+            || BinaryPrimitives.ReadUInt32LittleEndian(_slot.AsSpan(24)) != Checksum.Of(_slot.AsSpan(0, 24)))
+            return 0;
+        if (BinaryPrimitives.ReadUInt64LittleEndian(_slot) == Magic)
+            return BinaryPrimitives.ReadInt64LittleEndian(_slot.AsSpan(8));
+        if (!_slot.AsSpan().StartsWith("CoordMK"u8))
+            return 0;
+        throw new StorageException(StorageFault.TooNew,
+            $"{storage.Locate(Name)} was written by a later version: offset {slot * SlotBytes} has an unknown format.");
+    }
 }

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using Coordination.Raft;
 using Coordination.Testing;
 using Coordination.Transports.Raft.Storage;
@@ -90,6 +91,22 @@ public sealed class DamageTests
         Assert.Equal(refusal, Assert.Throws<StorageException>(() => Open(disk)).Message);
         disk.Replace(DurableMark.Name, new byte[8192]);
         Assert.Equal(new LogPosition(12, 1), Open(disk).Last);
+    }
+
+    [Theory, InlineData(0), InlineData(DurableMark.FileBytes / 2)]
+    public void A_mark_of_a_later_version_is_refused_but_a_damaged_version_is_not(int offset)
+    {
+        SimulatedDisk disk = Fill(SegmentBytes, writes: 12, entryBytes: 400);
+        string expected = Describe(Open(disk.Copy()));
+        Span<byte> slot = disk.Files[DurableMark.Name].Bytes.AsSpan(offset);
+        slot[7] = (byte)'2';
+        Assert.Equal(expected, Describe(Open(disk.Copy())));
+        BinaryPrimitives.WriteUInt32LittleEndian(slot[24..], Checksum.Of(slot[..24]));
+
+        StorageException refused = Assert.Throws<StorageException>(() => Open(disk));
+
+        Assert.Equal(StorageFault.TooNew, refused.Fault);
+        Assert.StartsWith($"disk:mark was written by a later version: offset {offset} ", refused.Message);
     }
 
     [Fact]

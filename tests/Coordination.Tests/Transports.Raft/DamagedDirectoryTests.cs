@@ -11,6 +11,7 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
 {
     private readonly string _root = Directory.CreateTempSubdirectory("coordination-damaged-").FullName;
     private int _znodes;
+    private UInt128 _digest;
 
     private string Sound => Path.Combine(_root, "sound");
 
@@ -18,10 +19,13 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
     {
         var options = new RaftReplicaOptions { Directory = Sound, Snapshots = new SnapshotPolicy(Entries: 20) };
         await using RaftReplica replica = RaftReplica.Start(options);
-        await using CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport);
-        for (int i = 0; i < 50 || SnapshotsOf(Sound).Length < 2; i++)
-            await client.CreateAsync($"/{i}");
-        _znodes = replica.Ensemble.ZnodeCount;
+        await using (CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport))
+        {
+            for (int i = 0; i < 50 || SnapshotsOf(Sound).Length < 2; i++)
+                await client.CreateAsync($"/{i}");
+        }
+
+        (_znodes, _digest) = (replica.Ensemble.ZnodeCount, replica.Ensemble.Digest);
     }
 
     public ValueTask DisposeAsync()
@@ -105,7 +109,7 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task After_a_change_of_any_file_a_start_names_it_or_has_all_znodes()
+    public async Task After_a_change_of_any_file_a_start_names_it_or_has_the_same_state()
     {
         TestScale.SkipIfQuick();
         var random = new SeededRandom(FreshSeeds.OfCommit);
@@ -125,7 +129,7 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
             try
             {
                 await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions { Directory = copy });
-                Assert.Equal(_znodes, replica.Ensemble.ZnodeCount);
+                Assert.Equal(_digest, replica.Ensemble.Digest);
             }
             catch (IOException refused)
             {

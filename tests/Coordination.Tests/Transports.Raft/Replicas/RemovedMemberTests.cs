@@ -51,7 +51,7 @@ public sealed class RemovedMemberTests
         world.Network.Heal();
         await world.PassAsync(5_000);
 
-        CheckRemoved(observer);
+        await CheckRemovedAsync(world, observer);
         await world.StopAllAsync();
     });
 
@@ -60,17 +60,22 @@ public sealed class RemovedMemberTests
         RunningReplica returned = world.Start(id, 1, 2, 3, id);
         await world.PassAsync(5_000);
 
-        CheckRemoved(returned);
+        await CheckRemovedAsync(world, returned);
         Assert.Equal(
             [id],
             world.Replicas.Where(other => other.Value.Failed.IsCancellationRequested).Select(other => other.Key));
         await world.StopAllAsync();
     }
 
-    private static void CheckRemoved(RunningReplica replica)
+    private static async Task CheckRemovedAsync(MemberWorld world, RunningReplica replica)
     {
         Assert.True(replica.Failed.IsCancellationRequested);
-        Assert.Equal(StorageFault.Removed, Assert.IsType<StorageException>(replica.Ensemble.Failure).Fault);
+        StorageException failure = Assert.IsType<StorageException>(replica.Ensemble.Failure);
+        Assert.Equal(StorageFault.Removed, failure.Fault);
+        Assert.StartsWith($"Replica {replica.Identity.ReplicaId} was removed from its cluster. To ", failure.Message);
+
+        await using CoordinationClient client = await world.ConnectAsync("later", 1, 2, 3);
+        await client.CreateAsync("/founded/later");
     }
 
     private static async Task<MemberWorld> FoundAsync(Simulation simulation)

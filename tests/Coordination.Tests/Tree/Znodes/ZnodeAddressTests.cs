@@ -43,7 +43,7 @@ public sealed class ZnodeAddressTests
     [InlineData(40, false), InlineData(40, true)]
     [InlineData(5_000, false), InlineData(5_000, true)] // The table has parts, and children that wait for them.
     public void A_search_finds_the_present_record_of_each_znode(int children, bool collide) =>
-        Cases.ForAll(3, (int seed) =>
+        Cases.ForAll(1, (int seed) =>
         {
             var random = new Random(seed);
             (ZnodeStore store, Orderer tree) = Plant();

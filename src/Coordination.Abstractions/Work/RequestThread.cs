@@ -7,8 +7,8 @@ namespace Coordination.Work;
 internal static class RequestThread
 {
     /// <summary>
-    /// Runs an item on the caller's thread soon, between requests; null on any other thread. Any thread may
-    /// post. The items must be short, and must not block.
+    /// Runs an item on the caller's thread soon, between requests; null if that is no request thread. Any
+    /// thread may post. The items must be short, and must not block.
     /// </summary>
     [field: ThreadStatic]
     public static IWorkScheduler? Current { get; set; }

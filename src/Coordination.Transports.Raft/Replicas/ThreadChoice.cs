@@ -9,12 +9,12 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </remarks>
 internal sealed class ThreadChoice
 {
-    /// <summary>With fewer pending commands that thread mostly sleeps, and waking it would delay the answers.</summary>
+    /// <summary>With fewer commands the request thread mostly sleeps, and waking it delays the answers.</summary>
     public const int FewestCommands = 32;
 
     /// <summary>
-    /// One run of the core takes all new commands, and that thread answers no ping meanwhile. A few sockets may add
-    /// theirs after this limit was checked.
+    /// One run of the core takes all new commands, and the request thread answers no ping meanwhile. A few sockets may
+    /// add theirs after this limit was checked.
     /// </summary>
     public const int MostCommands = 4_096;
 
@@ -31,7 +31,7 @@ internal sealed class ThreadChoice
             _newest = current;
     }
 
-    /// <summary>Returns the thread for this much pending work; null for any. Each thread may ask.</summary>
+    /// <summary>Returns the thread for this much pending work; null for any. Any thread may call this.</summary>
     public IWorkScheduler? For(long commands, long bytes) =>
         commands is >= FewestCommands and <= MostCommands && bytes <= MostBytes ? _newest : null;
 }

@@ -14,7 +14,8 @@ internal sealed class DurableMark : IDisposable
     private const int SlotBytes = 4096;
     private const ulong Magic = 0x314B4D64726F6F43; // "CoordMK1", with the version of its format.
 
-    // magic u64 | batch i64 | end of the batch i64 | crc32c u32. A later format must keep the first and the last.
+    // magic u64 | batch i64 | end of the batch i64 | crc32c u32. A later format must also begin with "CoordMK", and
+    // have the checksum of its first 24 bytes behind them. Otherwise this version takes it for no mark.
     private const int UsedBytes = 28;
 
     private readonly IStorageFile _file;

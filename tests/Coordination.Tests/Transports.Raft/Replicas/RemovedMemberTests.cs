@@ -19,7 +19,7 @@ public sealed class RemovedMemberTests
         await world.PassAsync(1_000);
         await world.StopAsync(id);
 
-        await CheckRemovedAsync(world, id);
+        await ReturnAndCheckAsync(world, id);
     });
 
     [Fact]
@@ -32,7 +32,7 @@ public sealed class RemovedMemberTests
         await world.StopAsync(4);
         await world.RemoveAsync(4);
 
-        await CheckRemovedAsync(world, 4);
+        await ReturnAndCheckAsync(world, 4);
     });
 
     [Fact]
@@ -55,7 +55,7 @@ public sealed class RemovedMemberTests
         await world.StopAllAsync();
     });
 
-    private static async Task CheckRemovedAsync(MemberWorld world, byte id)
+    private static async Task ReturnAndCheckAsync(MemberWorld world, byte id)
     {
         RunningReplica returned = world.Start(id, 1, 2, 3, id);
         await world.PassAsync(5_000);

@@ -130,12 +130,34 @@ internal sealed class SnapshotFiles(IStorage storage)
         ListAll().Where(position => position.Index < oldest.Index).Select(NameOf);
 
     /// <summary>Deletes the unfinished files of a process that has stopped.</summary>
+    /// <remarks>
+    /// A busy replica nearly always leaves one, and freeing 150 MB takes 75 ms. So a start waits for that only if it
+    /// may need the room.
+    /// </remarks>
     public void DeleteUnfinished()
     {
         foreach (string file in storage.List(Directory))
         {
-            if (file.EndsWith(UnfinishedExtension, StringComparison.Ordinal))
-                storage.Delete($"{Directory}/{file}");
+            string name = $"{Directory}/{file}";
+            if (!file.EndsWith(UnfinishedExtension, StringComparison.Ordinal))
+                continue;
+            if (HasRoomBeside(name))
+                storage.DeleteWithoutWaiting([name]);
+            else
+                storage.Delete(name);
+        }
+    }
+
+    private bool HasRoomBeside(string name)
+    {
+        try
+        {
+            using IStorageFile? file = storage.Open(name);
+            return FreeBytes >= DeletedFile.LeastAmpleBytes + file?.Length;
+        }
+        catch (StorageException)
+        {
+            return false; // A file that cannot be opened can still be deleted.
         }
     }
 

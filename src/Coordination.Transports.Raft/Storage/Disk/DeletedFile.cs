@@ -9,13 +9,15 @@ namespace Coordination.Transports.Raft.Storage;
 /// </summary>
 internal static class DeletedFile
 {
+    /// <summary>The free room with which the next files need not wait for the room of deleted ones, in bytes.</summary>
+    public const long LeastAmpleBytes = 1 << 30;
+
     private const int StepBytes = 4 << 20;
 
     // Memory is then freed about as fast as a busy replica fills its next files. With rests of 2 ms, fresh
     // pages took 9 % of the processor time on a virtual machine, probably because its host takes unused memory back.
     private const int LongRestMs = 30;
     private const int ShortRestMs = 2;
-    private const long LeastAmpleBytes = 1 << 30;
 
     private static readonly ManualResetEventSlim Never = new(initialState: false, spinCount: 0);
 

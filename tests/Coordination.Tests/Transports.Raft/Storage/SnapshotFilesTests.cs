@@ -199,6 +199,21 @@ public sealed class SnapshotFilesTests
         Assert.Single(_disk.List("snap"));
     }
 
+    [Theory, InlineData(3, true), InlineData(2, false)]
+    public void A_start_frees_the_room_of_an_unfinished_snapshot_only_if_the_disk_has_little(int more, bool isKept)
+    {
+        Fill();
+        using (IStorageFile left = _disk.Create("snap/left.tmp"))
+            left.Write(0, [1, 2, 3]);
+        _disk.FreeBytes = DeletedFile.LeastAmpleBytes + more;
+
+        OpenMember(_disk).Dispose();
+
+        Assert.Empty(_disk.List("snap"));
+        using IStorageFile next = _disk.Reuse("snap/next.tmp");
+        Assert.Equal(isKept ? 3 : 0, next.Length);
+    }
+
     private (SnapshotFiles Files, RecoveredLog Log) Fill(params LogPosition[] snapshots)
     {
         using (DataDirectory directory = OpenMember(_disk))

@@ -12,7 +12,6 @@ internal sealed class DurableMark : IDisposable
     public const string Name = "mark";
     public const int FileBytes = 2 * SlotBytes;
     private const int SlotBytes = 4096;
-    private const ulong Magic = 0x314B4D64726F6F43; // "CoordMK1", with the version of its format.
 
     // magic u64 | batch i64 | end of the batch i64 | crc32c u32. A later format must also begin with "CoordMK", and
     // have the checksum of its first 24 bytes behind them. Otherwise this version takes it for no mark.
@@ -20,6 +19,9 @@ internal sealed class DurableMark : IDisposable
 
     private readonly IStorageFile _file;
     private readonly byte[] _slot = new byte[UsedBytes];
+
+    // Its last byte is the version of the format.
+    private static ReadOnlySpan<byte> Magic => "CoordMK1"u8;
 
     private DurableMark(IStorage storage, IStorageFile file)
     {
@@ -74,7 +76,7 @@ internal sealed class DurableMark : IDisposable
     /// <summary>Records that a batch is durable, and its end in the segment.</summary>
     public void Write(long batch, long end)
     {
-        BinaryPrimitives.WriteUInt64LittleEndian(_slot, Magic);
+        Magic.CopyTo(_slot);
         BinaryPrimitives.WriteInt64LittleEndian(_slot.AsSpan(8), batch);
         BinaryPrimitives.WriteInt64LittleEndian(_slot.AsSpan(16), end);
         BinaryPrimitives.WriteUInt32LittleEndian(_slot.AsSpan(24), Checksum.Of(_slot.AsSpan(0, 24)));
@@ -93,9 +95,9 @@ internal sealed class DurableMark : IDisposable
         if (_file.Read(slot * SlotBytes, _slot) != UsedBytes
             || BinaryPrimitives.ReadUInt32LittleEndian(_slot.AsSpan(24)) != Checksum.Of(_slot.AsSpan(0, 24)))
             return 0;
-        if (BinaryPrimitives.ReadUInt64LittleEndian(_slot) == Magic)
+        if (_slot.AsSpan().StartsWith(Magic))
             return BinaryPrimitives.ReadInt64LittleEndian(_slot.AsSpan(8));
-        if (!_slot.AsSpan().StartsWith("CoordMK"u8))
+        if (!_slot.AsSpan().StartsWith(Magic[..^1]))
             return 0;
         throw new StorageException(StorageFault.TooNew,
             $"{storage.Locate(Name)} was written by a later version: offset {slot * SlotBytes} has an unknown format.");

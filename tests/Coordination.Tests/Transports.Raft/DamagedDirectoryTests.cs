@@ -129,7 +129,7 @@ public sealed class DamagedDirectoryTests : IAsyncLifetime
             try
             {
                 await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions { Directory = copy });
-                Assert.Equal(_digest, replica.Ensemble.Digest);
+                Assert.Equal((_znodes, _digest), (replica.Ensemble.ZnodeCount, replica.Ensemble.Digest));
             }
             catch (IOException refused)
             {

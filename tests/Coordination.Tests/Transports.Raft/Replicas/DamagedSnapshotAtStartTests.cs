@@ -1,5 +1,4 @@
 using Coordination.Testing;
-using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Work;
 
@@ -35,10 +34,7 @@ public sealed class DamagedSnapshotAtStartTests
     private static async Task<UInt128> FillAsync(Simulation simulation, ReplicaUnderTest world)
     {
         await using RunningReplica replica = world.Start();
-        var options =
-            new CoordinationClientOptions { TimeProvider = simulation.TimeProvider, Random = simulation.Random };
-        await using (CoordinationClient client =
-            await CoordinationClient.ConnectAsync(new ReplicaTransport(replica.Ensemble), options))
+        await using (CoordinationClient client = await simulation.ConnectAsync(replica))
         {
             for (int i = 0; i < 10; i++)
                 await client.CreateAsync($"/{i}", new[] { (byte)i });

@@ -127,7 +127,7 @@ public sealed class LongLogTests
             Configure = options => options.Snapshots = Seldom with { BytesPerTrim = Kept * DataBytes },
         };
         await using RunningReplica replica = world.Start();
-        await using CoordinationClient client = await ConnectAsync(simulation, replica);
+        await using CoordinationClient client = await simulation.ConnectAsync(replica);
         int reads = world.Disk.FreeBytesReads;
 
         await FillAsync(client, "/a", Znodes);
@@ -169,7 +169,7 @@ public sealed class LongLogTests
         world.Configure = options => options.Snapshots = Seldom with { Entries = 1, ShareOfTree = 0.2 };
 
         await using RunningReplica replica = world.Start();
-        await using CoordinationClient client = await ConnectAsync(simulation, replica);
+        await using CoordinationClient client = await simulation.ConnectAsync(replica);
 
         Assert.True(replica.IsSnapshotHurried);
     });
@@ -294,15 +294,10 @@ public sealed class LongLogTests
     private static async Task CreateAsync(Simulation simulation, ReplicaUnderTest world, ZPath parent, int znodes)
     {
         await using RunningReplica replica = world.Start();
-        await using (CoordinationClient client = await ConnectAsync(simulation, replica))
+        await using (CoordinationClient client = await simulation.ConnectAsync(replica))
             await FillAsync(client, parent, znodes);
         await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
     }
-
-    private static ValueTask<CoordinationClient> ConnectAsync(Simulation simulation, RunningReplica replica) =>
-        CoordinationClient.ConnectAsync(
-            new ReplicaTransport(replica.Ensemble),
-            new CoordinationClientOptions { TimeProvider = simulation.TimeProvider, Random = simulation.Random });
 
     // Each znode has other data, so one that still refers to the array of a segment would change.
     private static async Task FillAsync(CoordinationClient client, ZPath parent, int znodes)

@@ -59,7 +59,7 @@ public sealed class LullTests
     {
         var world = new ReplicaUnderTest(simulation) { ShareOfTree = 0.5, ShareInLull = 0.1 };
         await using RunningReplica replica = world.Start();
-        await using CoordinationClient client = await ConnectAsync(simulation, replica);
+        await using CoordinationClient client = await simulation.ConnectAsync(replica);
         long before = await FillAsync(world, client);
 
         for (int batch = 0; batch < 5; batch++)
@@ -79,7 +79,7 @@ public sealed class LullTests
         List<CoordinationClient> clients = [];
         for (int i = 0; i < 100; i++)
         {
-            clients.Add(await ConnectAsync(simulation, replica));
+            clients.Add(await simulation.ConnectAsync(replica));
             await simulation.TimeProvider.DelayAsync(TimeSpan.FromMilliseconds(33)); // So every second has heartbeats.
         }
 
@@ -108,7 +108,7 @@ public sealed class LullTests
     {
         var world = new ReplicaUnderTest(simulation) { ShareOfTree = 0.5, ShareInLull = 0.1 };
         await using RunningReplica replica = world.Start();
-        await using CoordinationClient client = await ConnectAsync(simulation, replica);
+        await using CoordinationClient client = await simulation.ConnectAsync(replica);
         long before = await FillAsync(world, client);
 
         await SetAsync(client, sets);
@@ -127,7 +127,7 @@ public sealed class LullTests
         long before;
         await using (RunningReplica first = world.Start())
         {
-            await using CoordinationClient client = await ConnectAsync(simulation, first);
+            await using CoordinationClient client = await simulation.ConnectAsync(first);
             before = await FillAsync(world, client);
             await SetAsync(client, 200);
         }
@@ -144,7 +144,7 @@ public sealed class LullTests
     {
         var world = new ReplicaUnderTest(simulation) { ShareOfTree = 0.5, ShareInLull = 0.1, SegmentBytes = 1 << 20 };
         await using RunningReplica replica = world.Start();
-        await using CoordinationClient client = await ConnectAsync(simulation, replica);
+        await using CoordinationClient client = await simulation.ConnectAsync(replica);
         await FillAsync(world, client);
         world.Disk.Plan = (world.Disk.Steps + 1, DiskFault.Full);
 
@@ -156,11 +156,6 @@ public sealed class LullTests
 
         Assert.Single(world.Log.Lines, line => line.Id == EventIds.NoRoomForSnapshot);
     });
-
-    private static async Task<CoordinationClient> ConnectAsync(Simulation simulation, RunningReplica replica) =>
-        await CoordinationClient.ConnectAsync(
-            new ReplicaTransport(replica.Ensemble),
-            new CoordinationClientOptions { TimeProvider = simulation.TimeProvider, Random = simulation.Random });
 
     /// <summary>Fills the tree, and writes on until a snapshot has all of it. Returns its index.</summary>
     private static async Task<long> FillAsync(ReplicaUnderTest world, CoordinationClient client)

@@ -26,7 +26,8 @@ internal struct Hash128(ulong seed)
     public void Add(long first, long second) => Add((ulong)first, (ulong)second);
 
     /// <summary>Adds bytes and their number, so that different sequences of calls have different hashes.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    /// <remarks>Inlined into a long method, its loop would keep the hash in memory, not in registers.</remarks>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
     public void Add(ReadOnlySpan<byte> bytes)
     {
         Hash128 hash = this; // A copy stays in registers from step to step.

@@ -17,8 +17,11 @@ internal sealed class ImageWalk
     private readonly int[] _nextSibling;
     private readonly SiblingOrder _order;
 
-    // The remaining siblings at each depth, with the next one last.
-    private readonly Stack<Stack<int>> _waiting = [];
+    // The remaining siblings of all depths, with the next one last.
+    private readonly List<int> _waiting = [ZnodeStore.RootSlot];
+
+    // The places in that list at which the siblings of each depth below the root begin.
+    private readonly Stack<int> _levels = [];
 
     public ImageWalk(TreeImage image)
     {
@@ -34,39 +37,32 @@ internal sealed class ImageWalk
             _nextSibling[slot] = _firstChild[znode.ParentSlot];
             _firstChild[znode.ParentSlot] = slot;
         }
-
-        _waiting.Push(new Stack<int>([ZnodeStore.RootSlot]));
     }
 
     private Znode this[int slot] => ZnodeSlots.Look(_image.Pages, slot);
 
     public bool TryNext(out Znode znode, out int depth)
     {
-        znode = default;
-        depth = 0;
-        while (_waiting.TryPeek(out Stack<int>? siblings))
-        {
-            if (siblings.TryPop(out int slot))
-            {
-                depth = _waiting.Count - 1;
-                znode = this[slot];
-                if (_firstChild[slot] != None)
-                    _waiting.Push(ChildrenOf(slot));
-                return true;
-            }
+        while (_levels.TryPeek(out int start) && start == _waiting.Count)
+            _levels.Pop();
+        (znode, depth) = (default, _levels.Count);
+        if (_waiting.Count == 0)
+            return false;
 
-            _waiting.Pop();
-        }
-
-        return false;
+        int slot = _waiting[^1];
+        _waiting.RemoveAt(_waiting.Count - 1);
+        znode = this[slot];
+        if (_firstChild[slot] != None)
+            AddChildrenOf(slot);
+        return true;
     }
 
-    private Stack<int> ChildrenOf(int parent)
+    private void AddChildrenOf(int parent)
     {
-        var children = new List<int>();
+        int start = _waiting.Count;
+        _levels.Push(start);
         for (int child = _firstChild[parent]; child != None; child = _nextSibling[child])
-            children.Add(child);
-        _order.Sort(CollectionsMarshal.AsSpan(children));
-        return new Stack<int>(children);
+            _waiting.Add(child);
+        _order.Sort(CollectionsMarshal.AsSpan(_waiting)[start..]);
     }
 }

@@ -14,6 +14,8 @@ namespace Coordination.Tree.Snapshots;
 /// </remarks>
 internal ref struct RecordReader(ReadOnlySpan<byte> input)
 {
+    private const int MostNumberBytes = 10;
+
     private static readonly UTF8Encoding StrictUtf8 =
         new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
@@ -108,6 +110,21 @@ internal ref struct RecordReader(ReadOnlySpan<byte> input)
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ReadOnlySpan<byte> Bytes(int most, string what) => Raw(Count(most, what));
 
+    /// <summary>Reads bytes whose number is known.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public ReadOnlySpan<byte> Raw(int length)
+    {
+        int start = Position;
+        if (_end - start < length)
+        {
+            Miss();
+            return default;
+        }
+
+        Position = start + length;
+        return _input.Slice(start, length);
+    }
+
     /// <summary>Skips these bytes if they come next. Otherwise returns false and skips nothing.</summary>
     public bool TrySkip(scoped ReadOnlySpan<byte> next)
     {
@@ -169,15 +186,21 @@ internal ref struct RecordReader(ReadOnlySpan<byte> input)
     private ulong LongNumber(byte first)
     {
         ulong value = first & 0x7fu;
-        for (int shift = 7; shift < 64; shift += 7)
+        ReadOnlySpan<byte> rest = _input[Position..];
+        for (int i = 0; i < rest.Length && i < MostNumberBytes - 1; i++)
         {
-            byte part = Byte();
-            value |= (ulong)(part & 0x7f) << shift;
-            if (part < 0x80)
+            value |= (ulong)(rest[i] & 0x7f) << (7 * (i + 1));
+            if (rest[i] < 0x80)
+            {
+                Position += i + 1;
                 return value;
+            }
         }
 
-        Fail("a number has more than ten bytes");
+        if (rest.Length < MostNumberBytes - 1)
+            Miss();
+        else
+            Fail("a number has more than ten bytes");
         return 0;
     }
 
@@ -185,20 +208,6 @@ internal ref struct RecordReader(ReadOnlySpan<byte> input)
     {
         Fail($"{what} is {value}, above {most}");
         return 0;
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ReadOnlySpan<byte> Raw(int length)
-    {
-        int start = Position;
-        if (_end - start < length)
-        {
-            Miss();
-            return default;
-        }
-
-        Position = start + length;
-        return _input.Slice(start, length);
     }
 
     // The input is too short for the next field. After an earlier error, that one stays.

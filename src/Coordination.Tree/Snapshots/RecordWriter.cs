@@ -1,4 +1,6 @@
 using System.Buffers.Binary;
+using System.Numerics;
+using System.Runtime.CompilerServices;
 using System.Text;
 
 namespace Coordination.Tree.Snapshots;
@@ -24,15 +26,13 @@ internal sealed class RecordWriter(int capacity = 4 << 10)
     /// <summary>
     /// Writes seven bits in each byte, the lowest first. The eighth bit tells that more bytes follow.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Number(ulong value)
     {
-        while (value >= 0x80)
-        {
-            Byte((byte)(value | 0x80));
-            value >>= 7;
-        }
-
-        Byte((byte)value);
+        if (value < 0x80)
+            Byte((byte)value);
+        else
+            LongNumber(value);
     }
 
     public void Number(int value) => Number((uint)value);
@@ -60,12 +60,22 @@ internal sealed class RecordWriter(int capacity = 4 << 10)
         return taken;
     }
 
+    private void LongNumber(ulong value)
+    {
+        Span<byte> parts = Reserve((BitOperations.Log2(value) / 7) + 1);
+        for (int i = 0; i < parts.Length - 1; i++, value >>= 7)
+            parts[i] = (byte)(value | 0x80);
+        parts[^1] = (byte)value;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Span<byte> Reserve(int length)
     {
         if (_buffer.Length - _end < length)
             MakeRoom(length);
-        _end += length;
-        return _buffer.AsSpan(_end - length, length);
+        int start = _end;
+        _end = start + length;
+        return _buffer.AsSpan(start, length);
     }
 
     private void MakeRoom(int length)

@@ -12,6 +12,7 @@ internal sealed class SiblingOrder(Znode[][] pages) : IComparer<int>
 {
     private const int KeyBytes = sizeof(ulong);
     private const int LeastKeyed = 16;
+    private const int FetchedAhead = 8;
 
     // Names that agree in more bytes are compared whole. This limits the depth of the recursion.
     private const int MostKeyedBytes = 128;
@@ -68,6 +69,8 @@ internal sealed class SiblingOrder(Znode[][] pages) : IComparer<int>
     {
         for (int i = 1; i < slots.Length; i++)
         {
+            if (i + FetchedAhead < slots.Length)
+                this[slots[i + FetchedAhead]].FetchAhead();
             if (Compare(slots[i - 1], slots[i]) > 0)
                 return false;
         }

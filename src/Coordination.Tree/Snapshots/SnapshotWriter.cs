@@ -18,8 +18,9 @@ public sealed class SnapshotWriter
     private readonly RecordWriter _records = new();
     private readonly ImageWalk _walk;
     private readonly ImageCheck _check;
-    private readonly Dictionary<int, int> _aclNumbers = [];
+    private readonly int?[] _aclNumbers; // By the ids of the ACLs that were written.
 
+    private int _aclsWritten;
     private int _sessionsWritten;
     private bool _isEnded;
 
@@ -30,6 +31,7 @@ public sealed class SnapshotWriter
         _image = image;
         _walk = new ImageWalk(image);
         _check = new ImageCheck(image);
+        _aclNumbers = new int?[image.Acls.Length];
         WriteHeader();
     }
 
@@ -90,12 +92,12 @@ public sealed class SnapshotWriter
         _check.Add(znode, depth);
 
         // This depends on the state of the znode, not on its extension, so that all replicas write the same.
-        bool isPlain = znode.Kind == ZnodeKind.Persistent && znode.Creates == 0 && znode.Aversion == 0
-            && znode.Pzxid == znode.Czxid;
         ref readonly ZnodeHeader header = ref znode.Fields;
+        bool isPlain = znode.Extension is not { } more
+            || (more is { Kind: ZnodeKind.Persistent, Creates: 0, Aversion: 0 } && more.Pzxid == header.Czxid);
         _records.Byte(SnapshotFormat.ZnodeRecord);
         _records.Number(depth);
-        if (znode.HasAsciiName)
+        if (header.HasAsciiName)
             _records.Bytes(znode.Name);
         else
             _records.Text(znode.NameText);
@@ -121,15 +123,17 @@ public sealed class SnapshotWriter
 
     private void WriteAcl(int id)
     {
-        if (_aclNumbers.TryGetValue(id, out int number))
-        {
+        if (_aclNumbers[id] is { } number)
             _records.Number(number);
-            return;
-        }
+        else
+            WriteNewAcl(id);
+    }
 
+    private void WriteNewAcl(int id)
+    {
         IReadOnlyList<Acl> acl = _image.Acls[id];
-        _records.Number(_aclNumbers.Count);
-        _aclNumbers.Add(id, _aclNumbers.Count);
+        _records.Number(_aclsWritten);
+        _aclNumbers[id] = _aclsWritten++;
         _records.Number(acl.Count);
         foreach (Acl entry in acl)
         {

@@ -3,6 +3,7 @@ using System.Text;
 using Coordination.Ensemble.Connections;
 using Coordination.Requests;
 using Coordination.Tree;
+using Coordination.Tree.Commands;
 using Coordination.Tree.Znodes;
 
 namespace Coordination.Ensemble.Requests;
@@ -27,6 +28,8 @@ internal static class ComingRequests
         {
             if (logged.Command.Body is SetDataRequest set)
                 ahead.Add(set.Path.Value);
+            else if (logged.Command.Body is ReplayedSet replayed)
+                ahead.Add(replayed.Path);
         }
 
         ahead.Fetch();

@@ -75,8 +75,9 @@ internal static class Salvage
         if (log.Last.Index == 0)
             throw new StorageException(StorageFault.Foreign, $"{survivor.Locate("")} has not got any data yet.");
         restored ??= RestoredTree.Load(directory, log, SnapshotCheck.Refuse, newest: null, told: null);
-        new TreeReplay(restored, background: null).Apply(log.After(restored.Header.Position));
-        return restored.Tree;
+        using var replay = new TreeReplay(restored, background: null);
+        replay.Add(log.After(restored.Header.Position).Span);
+        return replay.Finish().Tree;
     }
 
     private static LogPosition NewestSnapshotOf(DataDirectory directory) =>

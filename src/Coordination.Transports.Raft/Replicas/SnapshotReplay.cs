@@ -49,7 +49,7 @@ internal sealed class SnapshotReplay
     // their changes to clients that return.
     private long TreeIndex => _treeIndex.TryGet(out long index) ? Math.Max(index, _position.Index) : _position.Index;
 
-    private CommittedEntries Committed => new(_directory, _chain.Result.Segments);
+    private CommittedEntries Committed => new(_directory.Storage, _chain.Result.Segments);
 
     /// <summary>Ends the work, and waits for that.</summary>
     public void Cancel()
@@ -104,13 +104,13 @@ internal sealed class SnapshotReplay
         _tree = null;
         if (tree is null || TreeIndex == _position.Index)
             return tree;
-        var replay = new TreeReplay(tree, _directory.Options.Background);
-        return Committed.TryRead(_position, TreeIndex, Apply) ? replay.Result : null;
+        using var replay = new TreeReplay(tree, _directory.Options.Background);
+        return Committed.TryRead(_position, TreeIndex, Add) ? replay.Finish() : null;
 
-        void Apply(ReadOnlyMemory<Entry> entries)
+        void Add(ReadOnlyMemory<Entry> entries)
         {
             ThrowIfCancelled();
-            replay.Apply(entries);
+            replay.Add(entries.Span);
         }
     }
 }

@@ -33,9 +33,10 @@ internal static class CommandCodec
     /// <param name="command">The command without its zxid.</param>
     /// <param name="fault">The reason why the record is invalid.</param>
     /// <param name="callers">Remembers the caller of the last command; null to decode each anew.</param>
+    /// <param name="set">An object that becomes the body of most sets; null for a request of their own.</param>
     public static bool TryRead(
         ReadOnlyMemory<byte> record, out Command command, [NotNullWhen(false)] out string? fault,
-        CallerCodec? callers = null)
+        CallerCodec? callers = null, ReplayedSet? set = null)
     {
         var from = new RecordReader(record.Span);
         byte version = from.Byte();
@@ -47,7 +48,9 @@ internal static class CommandCodec
         int xid = from.Int32("an xid");
         int ackedXid = from.Int32("an acknowledged xid");
         Identities caller = callers is null ? CallerCodec.Read(ref from) : callers.Read(ref from, record.Span);
-        IRequest body = RequestCodec.Read(ref from, record);
+        IRequest body = set is not null && RequestCodec.TryReadSet(ref from, record, set)
+            ? set
+            : RequestCodec.Read(ref from, record);
         if (!from.IsBad && from.Position != record.Length)
             from.Fail($"{record.Length - from.Position} bytes follow the command");
 

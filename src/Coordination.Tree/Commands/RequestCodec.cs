@@ -94,6 +94,21 @@ internal static class RequestCodec
         }
     }
 
+    /// <summary>
+    /// Decodes a set whose path is valid, in ASCII, and shorter than 128 bytes. For any other request it returns false
+    /// and reads nothing. The first two parameters are those of <see cref="Read"/>.
+    /// </summary>
+    public static bool TryReadSet(ref RecordReader from, ReadOnlyMemory<byte> record, ReplayedSet into)
+    {
+        if (record.Span[from.Position..] is not [SetData, < 0x80 and var length, .. var rest]
+            || rest.Length < length || !into.TrySetPath(rest[..length]))
+            return false;
+        from.Raw(2 + length);
+        into.Data = ReadData(ref from, record);
+        into.Version = from.Int32("a version");
+        return true;
+    }
+
     private static void WriteOfEnsemble(RecordWriter to, IRequest request)
     {
         switch (request)

@@ -32,7 +32,10 @@ internal sealed class CommandApplier(TreeState tree)
         }
 
         var context = new WriteContext(command, changes);
-        ErrorCode code = Execute(command, context, out Response? body);
+        Response? body;
+        ErrorCode code = command.Body is ReplayedSet set
+            ? DataUpdate.Replay(tree, context, set, isAnswered: session is not null, out body)
+            : Execute(command, context, out body);
         tree.Acls.Sweep();
         tree.Store.Segments.Compact();
         var answer = new Answer<Response>(command.Zxid, code, body);

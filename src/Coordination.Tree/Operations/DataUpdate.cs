@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Coordination.Internal;
 using Coordination.Requests;
+using Coordination.Tree.Commands;
 using Coordination.Tree.Quotas;
 using Coordination.Tree.Znodes;
 
@@ -16,27 +17,52 @@ internal static class DataUpdate
         answer = null;
         if (tree.Store.Find(request.Path, out int slot) is not { } znode)
             return ErrorCode.NoNode;
+        ErrorCode code = Write(tree, context, request.Path.Value, request.Data, request.Version, slot, ref znode);
+        if (code != ErrorCode.Ok)
+            return code;
+
+        context.Report(
+            WatchEventType.NodeDataChanged, request.Path, tree.Acls.Restricting(znode.AclId), parentAcl: null);
+        answer = new SetDataResponse(znode.Stat);
+        return ErrorCode.Ok;
+    }
+
+    /// <summary>Changes the tree in the same way, but reports nothing, and answers only if it is told to.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)] // As above.
+    public static ErrorCode Replay(
+        TreeState tree, in WriteContext context, ReplayedSet set, bool isAnswered, out Response? answer)
+    {
+        answer = null;
+        if (tree.Store.Find(set.Path, out int slot) is not { } znode)
+            return ErrorCode.NoNode;
+        ErrorCode code = Write(tree, context, set.Path, set.Data, set.Version, slot, ref znode);
+        if (code == ErrorCode.Ok && isAnswered)
+            answer = new SetDataResponse(znode.Stat);
+        return code;
+    }
+
+    // Checks and sets a znode that was found. The znode becomes the new record.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static ErrorCode Write(
+        TreeState tree, in WriteContext context, ReadOnlySpan<char> path, ReadOnlyMemory<byte> sent, int expected,
+        int slot, ref Znode znode)
+    {
         ref readonly ZnodeHeader header = ref znode.Fields;
         if (!tree.Acls.Allows(header.AclId, Permissions.Write, context.Caller))
             return ErrorCode.NoAuth;
-        string path = request.Path.Value;
-        ReadOnlySpan<byte> data = request.Data.Span;
+        ReadOnlySpan<byte> data = sent.Span;
         if (!QuotaKeeper.IsAcceptable(path, data))
             return ErrorCode.BadArguments;
         int growth = data.Length - header.DataBytes;
         if (!tree.Quotas.Admits(context.Zxid, path, growth, znodes: 0))
             return ErrorCode.QuotaExceeded;
-        if (!Versions.Matches(header.Version, request.Version))
+        if (!Versions.Matches(header.Version, expected))
             return ErrorCode.BadVersion;
 
         int version = Versions.Next(header.Version);
         if (!tree.Store.TryOverwrite(slot, znode, data, version, context.Zxid.Value, context.TimeMs))
-            znode = WriteRecord(tree.Store, context, znode, request.Data, version);
-
+            znode = WriteRecord(tree.Store, context, znode, sent, version);
         tree.Quotas.Charge(path, growth, znodes: 0);
-        context.Report(
-            WatchEventType.NodeDataChanged, request.Path, tree.Acls.Restricting(header.AclId), parentAcl: null);
-        answer = new SetDataResponse(znode.Stat);
         return ErrorCode.Ok;
     }
 

@@ -33,12 +33,12 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     /// Whether data is valid for a path. The data of a quota must be well-formed and belong to a znode
     /// (<c>validateQuotaData</c>).
     /// </summary>
-    public static bool IsAcceptable(string path, ReadOnlySpan<byte> data) =>
+    public static bool IsAcceptable(ReadOnlySpan<char> path, ReadOnlySpan<byte> data) =>
         !path.StartsWith(ReservedPaths.Quota + "/", StringComparison.Ordinal) || IsValidBelowQuotas(path, data);
 
-    private static bool IsValidBelowQuotas(string path, ReadOnlySpan<byte> data)
+    private static bool IsValidBelowQuotas(ReadOnlySpan<char> path, ReadOnlySpan<byte> data)
     {
-        ReadOnlySpan<char> name = path.AsSpan(path.LastIndexOf('/') + 1);
+        ReadOnlySpan<char> name = path[(path.LastIndexOf('/') + 1)..];
         if (name is not (LimitsName or StatsName))
             return true;
         return path.Length > ReservedPaths.Quota.Length + 1 + name.Length && QuotaFigures.TryParse(data, out _);
@@ -55,8 +55,8 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     {
         if (!TryFindQuota(path, out int prefixLength, out Znode quota))
             return true;
-        if (!TryRead(quota, LimitsName, out QuotaFigures limits, out _)
-            || !TryRead(quota, StatsName, out QuotaFigures used, out _))
+        if (!TryRead(quota, LimitsName, out QuotaFigures limits)
+            || !TryRead(quota, StatsName, out QuotaFigures used))
             return true;
 
         ReadOnlySpan<char> owner = path[..prefixLength];
@@ -69,8 +69,8 @@ internal sealed class QuotaKeeper(ZnodeStore store)
     /// </summary>
     public bool WouldRefuse(ReadOnlySpan<char> path, long bytes, int znodes) =>
         (bytes != 0 || znodes != 0) && MayRefuse && TryFindQuota(path, out _, out Znode quota)
-        && TryRead(quota, LimitsName, out QuotaFigures limits, out _)
-        && TryRead(quota, StatsName, out QuotaFigures used, out _)
+        && TryRead(quota, LimitsName, out QuotaFigures limits)
+        && TryRead(quota, StatsName, out QuotaFigures used)
         && (IsPast(znodes, used.Count, limits.HardCount) || IsPast(bytes, used.Bytes, limits.HardBytes));
 
     /// <summary>Finds the warning about a refused write; false if it was taken already, or dropped.</summary>
@@ -89,8 +89,8 @@ internal sealed class QuotaKeeper(ZnodeStore store)
 
     private void AddUsage(ReadOnlySpan<char> path, long bytes, int znodes)
     {
-        if (!TryFindQuota(path, out _, out Znode quota)
-            || !TryRead(quota, StatsName, out QuotaFigures used, out int slot))
+        if (!TryFindQuota(path, out _, out Znode quota) || store.FindChild(quota, StatsName) is not { } stats
+            || !QuotaFigures.TryParse(stats.DataSpan, out QuotaFigures used))
             return;
 
         used.Count += znodes;
@@ -98,8 +98,8 @@ internal sealed class QuotaKeeper(ZnodeStore store)
 
         // A write that adds nothing still brings the text into its usual form, which is part of the replicated state.
         byte[] text = used.ToBytes();
-        if (!store[slot].DataSpan.SequenceEqual(text))
-            store.Replace(slot, store[slot].WithDataOnly(text));
+        if (!stats.DataSpan.SequenceEqual(text))
+            store.Replace(stats.Slot, stats.WithDataOnly(text));
     }
 
     /// <summary>
@@ -167,13 +167,10 @@ internal sealed class QuotaKeeper(ZnodeStore store)
         return !quota.IsNone;
     }
 
-    private bool TryRead(Znode quota, string name, out QuotaFigures figures, out int slot)
+    private bool TryRead(Znode quota, string name, out QuotaFigures figures)
     {
-        (figures, slot) = (default, 0);
-        if (store.FindChild(quota, name) is not { } znode)
-            return false;
-        slot = znode.Slot;
-        return QuotaFigures.TryParse(znode.DataSpan, out figures);
+        figures = default;
+        return store.FindChild(quota, name) is { } znode && QuotaFigures.TryParse(znode.DataSpan, out figures);
     }
 
     private static bool IsPast(long added, long used, long hard) =>

@@ -50,9 +50,12 @@ internal static class Batch
 
     /// <summary>Whether a complete batch begins at an offset, and its length.</summary>
     public static bool IsValid(ReadOnlySpan<byte> segment, int offset, ulong nonce, out int length) =>
-        HasFrame(segment[offset..], nonce, out length)
-        && (SyndromeOf(segment.Slice(offset, length), nonce, offset) == 0
-            || PlantedBugs.IsOn(PlantedStorageBugs.TakesTornBatches));
+        BeginsValid(segment[offset..], offset, nonce, out length);
+
+    /// <summary>The same for a caller that has only the bytes from that offset on.</summary>
+    public static bool BeginsValid(ReadOnlySpan<byte> rest, int offset, ulong nonce, out int length) =>
+        HasFrame(rest, nonce, out length)
+        && (SyndromeOf(rest[..length], nonce, offset) == 0 || PlantedBugs.IsOn(PlantedStorageBugs.TakesTornBatches));
 
     /// <summary>Whether the rest of a segment begins with the magic and a possible length.</summary>
     public static bool HasFrame(ReadOnlySpan<byte> rest, ulong nonce, out int length)

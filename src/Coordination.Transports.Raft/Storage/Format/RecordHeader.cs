@@ -21,7 +21,6 @@ internal readonly record struct RecordHeader(RecordType Type, byte Version, int 
     /// <summary>Index i64, term i64.</summary>
     public const int SnapshotBytes = 16;
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static int LeastBodyBytes(RecordType type) => type switch
     {
         RecordType.Entry => EntryBytes,
@@ -41,7 +40,7 @@ internal readonly record struct RecordHeader(RecordType Type, byte Version, int 
     }
 
     /// <summary>Returns false if the record is longer than the rest of its batch.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool TryRead(ReadOnlySpan<byte> rest, out RecordHeader header)
     {
         header = default;

@@ -1,19 +1,18 @@
 using Coordination.Raft;
-using Coordination.Transports.Raft.Internal;
 
 namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>
-/// Reads committed entries from the ended segments of a log. It has two segments in memory, however long the log is,
-/// and does not change the disk.
+/// Reads committed entries from the ended segments of a log. It has one piece of a segment in memory, however long the
+/// log is, and does not change the disk.
 /// </summary>
 /// <remarks>
-/// A log that ends after any batch has a state that the core has had. So at the end of each segment, the entries up to
-/// its commit index are final. Later ones wait for the next segment, which may replace them.
+/// A log that ends after any batch has a state that the core has had. So at the end of each piece, the entries up to
+/// its commit index are final. Later ones wait for the next piece, which may replace them.
 /// </remarks>
-/// <param name="directory">The directory of the log.</param>
+/// <param name="storage">The directory of the log.</param>
 /// <param name="segments">The headers of all segments: see <see cref="SegmentChain"/>.</param>
-internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<SegmentHeader> segments)
+internal sealed class CommittedEntries(IStorage storage, IReadOnlyList<SegmentHeader> segments)
 {
     /// <summary>The last index that can be read.</summary>
     public long LastIndex => FinalIn(segments[^1].State);
@@ -32,24 +31,27 @@ internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<Se
         while (at > 0 && segments[at].State.Last.Index >= snapshot.Index)
             at--;
         var replay = new LogReplay(segments[at].State, capacity: 0);
-        var following = new LogReplay(default, capacity: 0);
+        var pieces = new SegmentPieces(storage);
         (LogPosition start, LogPosition taken) = (replay.State.Last, snapshot);
-        byte[]? spare = null;
-        for (Ahead<SegmentScan>? next = Begin(at, replay, spare); next is not null;)
-        {
-            SegmentScan segment = next.Result;
-            at++;
-            if (!segment.IsEnded || segment.LastBatch != segments[at].LastBatch || replay.State != segments[at].State)
-                return false;
 
-            long final = Math.Min(FinalIn(replay.State), last);
-            next = final < last ? Begin(at, following.ContinueFrom(replay, final), spare) : null;
-            if (final > taken.Index && !TryTake(replay, start, ref taken, final, take))
+        // Never the newest segment, as its header has the last index. Opening the log replaces that segment meanwhile.
+        for (; taken.Index < last && at < segments.Count - 1; at++)
+        {
+            if (!pieces.TryRead(segments[at], segments[at + 1], TakePiece) || replay.State != segments[at + 1].State)
                 return false;
-            (replay, following, spare) = (following, replay, segment.Bytes);
         }
 
         return taken.Index == last;
+
+        bool TakePiece(ArraySegment<byte> batches, int offset)
+        {
+            replay.Add(storage.Locate(segments[at].Name), batches, offset);
+            long final = Math.Min(FinalIn(replay.State), last);
+            if (final > taken.Index && !TryTake(replay, start, ref taken, final, take))
+                return false;
+            replay.KeepFrom(final < last ? final : long.MaxValue);
+            return true;
+        }
     }
 
     // The commit index may be ahead of the last entry: see LogRecovery.ToLog.
@@ -72,12 +74,4 @@ internal sealed class CommittedEntries(DataDirectory directory, IReadOnlyList<Se
         take(entries);
         return true;
     }
-
-    // Never the newest segment, as its header has the last index. Opening the log replaces that segment meanwhile.
-    private Ahead<SegmentScan> Begin(int at, LogReplay into, byte[]? spare) => new(directory.Options.Background, () =>
-    {
-        SegmentScan segment = SegmentScan.Read(directory.Storage, segments[at], spare);
-        into.Add(segment, segment.Bytes);
-        return segment;
-    });
 }

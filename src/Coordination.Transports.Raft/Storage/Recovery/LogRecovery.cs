@@ -20,7 +20,8 @@ internal sealed class LogRecovery
         _replay = new LogReplay(segments[first].State, capacity: (int)(known + (known / 4)));
         _durableBatch = durableBatch;
         Segments = segments;
-        Newest = ReadOlder(first);
+        ReadOlder(first);
+        Newest = SegmentScan.Read(_storage, segments[^1]);
         IsTorn = Judge(Newest, hasLaterSegment: false) == TailVerdict.Torn;
 
         // The entries refer to this copy, which is also written to the disk.
@@ -82,12 +83,16 @@ internal sealed class LogRecovery
             IsTorn ? $"{Newest.Path} ends at offset {Newest.End} in a batch that was never finished." : null);
     }
 
-    private SegmentScan ReadOlder(int first)
+    private void ReadOlder(int first)
     {
-        SegmentScan segment = SegmentScan.Read(_storage, Segments[0]);
+        var pieces = new SegmentPieces(_storage);
         foreach ((int index, SegmentHeader next) in Segments.Skip(1).Index())
         {
             bool isNeeded = index >= first;
+            if (!isNeeded && pieces.TryRead(Segments[index], next))
+                continue;
+
+            SegmentScan segment = SegmentScan.Read(_storage, Segments[index]);
             if (!segment.IsEnded)
                 Judge(segment, hasLaterSegment: true);
             if (isNeeded)
@@ -97,11 +102,7 @@ internal sealed class LogRecovery
                 throw new StorageException(StorageFault.Damaged,
                     $"{_storage.Locate(next.Name)} does not continue {segment.Path}, which ends at {segment.End}.");
             }
-
-            segment = SegmentScan.Read(_storage, next, spare: isNeeded ? null : segment.Bytes);
         }
-
-        return segment;
     }
 
     private TailVerdict Judge(SegmentScan segment, bool hasLaterSegment)

@@ -27,6 +27,10 @@ internal sealed class LogReplay(LogState start, int capacity)
     private string _path = "";
     private int _batchAt;
 
+    // The payloads that were kept last, and the room for the next ones. Large payloads would be much garbage.
+    private byte[] _copies = [];
+    private byte[] _spare = [];
+
     public LogState State => _state;
 
     /// <summary>The entries that were read, without a gap up to the last.</summary>
@@ -38,36 +42,54 @@ internal sealed class LogReplay(LogState start, int capacity)
     /// <summary>Adds the valid batches of a segment.</summary>
     /// <param name="segment">The segment.</param>
     /// <param name="bytes">The same bytes, in the array to which the entries will refer.</param>
-    public void Add(SegmentScan segment, byte[] bytes)
+    public void Add(SegmentScan segment, byte[] bytes) =>
+        Add(segment.Path, new ArraySegment<byte>(bytes)[SegmentHeader.Size..segment.End], SegmentHeader.Size);
+
+    /// <summary>Adds valid batches.</summary>
+    /// <param name="path">Their segment, for messages.</param>
+    /// <param name="batches">The batches, in the array to which the entries will refer.</param>
+    /// <param name="offset">Their offset in the segment, for messages.</param>
+    public void Add(string path, ArraySegment<byte> batches, int offset)
     {
-        _path = segment.Path;
-        _batchAt = SegmentHeader.Size;
-        while (_batchAt < segment.End)
+        (_path, _batchAt) = (path, offset);
+        for (ReadOnlyMemory<byte> rest = batches; !rest.IsEmpty;)
         {
-            int length = Batch.LengthOf(bytes.AsSpan(_batchAt));
-            AddBatch(bytes, _batchAt, length);
+            int length = Batch.LengthOf(rest.Span);
+            AddBatch(rest[..length]);
             _batchAt += length;
+            rest = rest[length..];
         }
     }
 
     /// <summary>
-    /// Begins anew with the state of another replay, and with its entries from an index on. These get copies of their
-    /// payloads, so the arrays of the segments can be used again.
+    /// Forgets the entries before an index. The others get copies of their payloads, so the arrays that were added can
+    /// be used again.
     /// </summary>
-    public LogReplay ContinueFrom(LogReplay before, long index)
+    public void KeepFrom(long index)
     {
-        (_state, _count) = (before._state, 0);
-        if (_entries.Length < before._entries.Length)
-            _entries = new Entry[before._entries.Length];
-        foreach (Entry entry in before.Entries.AsSpan((int)Math.Clamp(index - before.FirstIndex, 0, before._count)))
-            _entries[_count++] = new Entry(entry.Index, entry.Term, entry.Kind, entry.Payload.ToArray());
-        return this;
+        ReadOnlySpan<Entry> kept = Entries.AsSpan((int)Math.Clamp(index - FirstIndex, 0, _count));
+        long bytes = 0;
+        foreach (ref readonly Entry entry in kept)
+            bytes += entry.Payload.Length;
+        if (_spare.Length < bytes)
+            _spare = new byte[Math.Min(2 * bytes, Array.MaxLength)];
+
+        Memory<byte> room = _spare;
+        _count = 0;
+        foreach (Entry entry in kept)
+        {
+            entry.Payload.CopyTo(room);
+            _entries[_count++] = new Entry(entry.Index, entry.Term, entry.Kind, room[..entry.Payload.Length]);
+            room = room[entry.Payload.Length..];
+        }
+
+        (_copies, _spare) = (_spare, _copies);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void AddBatch(byte[] bytes, int start, int length)
+    private void AddBatch(ReadOnlyMemory<byte> memory)
     {
-        ReadOnlySpan<byte> batch = bytes.AsSpan(start, length);
+        ReadOnlySpan<byte> batch = memory.Span;
         if (Batch.FormatOf(batch) != Batch.Version)
             throw TooNew($"format {Batch.FormatOf(batch):x}");
 
@@ -80,22 +102,21 @@ internal sealed class LogReplay(LogState start, int capacity)
                 throw TooNew($"a record of version {record.Version}");
 
             at += RecordHeader.Size;
-            AddRecord(record.Type, new ReadOnlyMemory<byte>(bytes, start + at, record.BodyBytes));
+            ReadOnlySpan<byte> body = batch.Slice(at, record.BodyBytes);
+            if (record.Type == RecordType.Entry && body.Length >= RecordHeader.EntryBytes)
+                AddEntry(body, memory.Slice(at + RecordHeader.EntryBytes, body.Length - RecordHeader.EntryBytes));
+            else
+                AddOther(record.Type, body);
             at += record.BodyBytes;
         }
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void AddRecord(RecordType type, ReadOnlyMemory<byte> memory)
+    private void AddOther(RecordType type, ReadOnlySpan<byte> body)
     {
-        ReadOnlySpan<byte> body = memory.Span;
         if (body.Length < RecordHeader.LeastBodyBytes(type))
             throw Damaged($"has a record of type {type} with {body.Length} bytes");
         switch (type)
         {
-            case RecordType.Entry:
-                AddEntry(new Entry(Int64(body), Int64(body[8..]), (EntryKind)body[16], memory[17..]));
-                break;
             case RecordType.HardState:
                 _state.HardState = new HardState(Int64(body), body[8], Int64(body[9..]));
                 break;
@@ -117,15 +138,16 @@ internal sealed class LogReplay(LogState start, int capacity)
         }
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void AddEntry(Entry entry)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void AddEntry(ReadOnlySpan<byte> body, ReadOnlyMemory<byte> payload)
     {
-        if (entry.Index != _state.Last.Index + 1)
-            throw Damaged($"has entry {entry.Index} after entry {_state.Last.Index}");
+        (long index, long term) = (Int64(body), Int64(body[8..]));
+        if (index != _state.Last.Index + 1)
+            throw OutOfOrder(index);
         if (_count == _entries.Length)
             Array.Resize(ref _entries, 2 * _count);
-        _entries[_count++] = entry;
-        _state.Last = entry.Position;
+        _entries[_count++] = new Entry(index, term, (EntryKind)body[16], payload);
+        _state.Last = new LogPosition(index, term);
     }
 
     private void Truncate(long from)
@@ -135,6 +157,8 @@ internal sealed class LogReplay(LogState start, int capacity)
         _count = (int)Math.Max(0, from - FirstIndex);
         _state.Truncate(from);
     }
+
+    private StorageException OutOfOrder(long index) => Damaged($"has entry {index} after entry {_state.Last.Index}");
 
     private StorageException Damaged(string what) => new(StorageFault.Damaged,
         $"{_path} is damaged: the batch at offset {_batchAt} {what}.");

@@ -10,15 +10,9 @@ internal sealed class SegmentScan
         Header = header;
         Path = path;
         Bytes = bytes;
-        End = SegmentHeader.Size;
-        LastBatch = header.LastBatch;
-        while (!IsEnded && Batch.IsValid(bytes, End, header.Nonce, out int length)
-            && Batch.NumberOf(bytes.AsSpan(End)) == LastBatch + 1)
-        {
-            IsEnded = Batch.IsEnd(bytes.AsSpan(End, length));
-            End += length;
-            LastBatch++;
-        }
+        var batches = new ValidBatches(header);
+        batches.Take(bytes.AsSpan(Math.Min(batches.End, bytes.Length)));
+        (End, LastBatch, IsEnded) = (batches.End, batches.LastBatch, batches.IsEnded);
     }
 
     public SegmentHeader Header { get; }
@@ -35,19 +29,15 @@ internal sealed class SegmentScan
     /// <summary>The end of all written bytes, valid or not. Only zeros follow.</summary>
     public int EndOfTorn => Bytes.AsSpan().LastIndexOfAnyExcept((byte)0) + 1;
 
-    /// <summary>Whether the last batch says that the log continues in the next segment.</summary>
+    /// <inheritdoc cref="ValidBatches.IsEnded" />
     public bool IsEnded { get; }
 
-    /// <param name="storage">The storage of the segment.</param>
-    /// <param name="header">Its header.</param>
-    /// <param name="spare">An array that is not needed any more. It is used if it has the right length.</param>
-    public static SegmentScan Read(IStorage storage, SegmentHeader header, byte[]? spare = null)
+    public static SegmentScan Read(IStorage storage, SegmentHeader header)
     {
         string path = storage.Locate(header.Name);
         using IStorageFile file = storage.Open(header.Name)
             ?? throw new StorageException(StorageFault.Damaged, $"{path} is missing.");
-        int length = (int)Math.Min(file.Length, Array.MaxLength);
-        byte[] bytes = spare?.Length == length ? spare : LargeArrays.Allocate(length);
+        byte[] bytes = LargeArrays.Allocate((int)Math.Min(file.Length, Array.MaxLength));
         int read = file.Read(0, bytes);
         return new SegmentScan(header, path, read == bytes.Length ? bytes : bytes[..read]);
     }

@@ -91,6 +91,19 @@ public sealed class CommittedEntriesTests : IDisposable
     }
 
     [Fact]
+    public void The_entries_of_a_segment_come_in_several_pieces()
+    {
+        for (int index = 1; index <= 100; index++)
+            _log.Append(new LogWrite(new HardState(1, 0, index - 1), null, Entries(index, index)));
+        List<int> counts = [];
+
+        Assert.True(Find().TryRead(new LogPosition(1, 1), last: 30, entries => counts.Add(entries.Length)));
+
+        Assert.Equal(29, counts.Sum());
+        Assert.InRange(counts.Max(), 1, 8);
+    }
+
+    [Fact]
     public void A_damaged_segment_ends_the_reading()
     {
         Append(1, 30, commit: 30);
@@ -117,7 +130,7 @@ public sealed class CommittedEntriesTests : IDisposable
     private static string Describe(IEnumerable<Entry> entries) =>
         string.Join(' ', entries.Select(entry => $"{entry.Position}:{Checksum.Of(entry.Payload.Span):x}"));
 
-    private CommittedEntries Find() => new(_directory, SegmentChain.Find(_directory).Segments);
+    private CommittedEntries Find() => new(_disk, SegmentChain.Find(_directory).Segments);
 
     private void Append(long from, long to, long commit) =>
         _log.Append(new LogWrite(new HardState(1, 0, commit), null, Entries(from, to, bytes: EntryBytes)));

@@ -33,6 +33,8 @@ public sealed class CommandCodecTests
     {
         var (tree, twin) = (new ZnodeTree(), new ZnodeTree());
         var commands = new RandomCommands(seed);
+        commands.Run(tree, 100); // Only these open the sessions of later commands.
+        new RandomCommands(seed).Run(twin, 100);
         for (int i = 0; i < 200; i++)
         {
             Command command = commands.Next(tree);

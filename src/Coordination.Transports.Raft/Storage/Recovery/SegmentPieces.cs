@@ -2,8 +2,8 @@ namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>Reads and checks ended segments piece by piece. It has one piece in memory.</summary>
 /// <remarks>
-/// The processor's caches then hold a piece until it is used. Reading and checking 1 GiB takes 0.17 s this way, and
-/// 0.41 s by whole segments.
+/// The processor's caches then hold a piece until it is used. A bare loop reads and checks 1 GiB in 0.17 s this way,
+/// and in 0.41 s by whole segments.
 /// </remarks>
 internal sealed class SegmentPieces(IStorage storage)
 {

@@ -43,8 +43,9 @@ public sealed class ReplayedSetTests
         var tree = new ZnodeTree();
         var open = new CreateSessionRequest(new SessionPassword(new byte[16]), 4_000, 1, RemembersAnswers: true);
         Response? opened = tree.Apply(CommandOf(open) with { Zxid = new Zxid(1) }, []).Body;
-        Command set = CommandOf(new SetDataRequest("/", new byte[3], Version: 0))
-            with { Session = Assert.IsType<CreateSessionResponse>(opened).Session, Attach = 1, Xid = 1 };
+        SessionId session = Assert.IsType<CreateSessionResponse>(opened).Session;
+        var request = new SetDataRequest("/", new byte[3], Version: 0);
+        Command set = CommandOf(request) with { Session = session, Attach = 1, Xid = 1 };
         Assert.True(CommandCodec.TryRead(Write(set), out Command read, out _, set: _set));
         tree.Apply(read with { Zxid = new Zxid(2) }, []);
 

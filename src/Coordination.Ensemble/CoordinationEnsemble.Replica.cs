@@ -172,6 +172,9 @@ public sealed partial class CoordinationEnsemble
         return taken;
     }
 
+    /// <inheritdoc cref="Tree.Znodes.CapturedRecords.OutlivedBytes" />
+    internal long OutlivedBytes => Look(static state => state.Tree.Captured.OutlivedBytes);
+
     /// <summary>The tree as it stands between two commands.</summary>
     internal TreeImage Capture() => Look(static state => state.Tree.Capture());
 

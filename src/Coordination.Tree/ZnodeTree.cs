@@ -88,6 +88,9 @@ public sealed class ZnodeTree
     /// <inheritdoc cref="Znodes.CachedLookAhead" />
     internal CachedLookAhead CachedLookAhead => _state.Store.CachedLookAhead;
 
+    /// <inheritdoc cref="CapturedRecords" />
+    internal CapturedRecords Captured => _state.Store.Captured;
+
     /// <summary>Returns the way to look ahead that pays now; null if none does. Any thread may ask.</summary>
     internal ILookAhead? ChooseLookAhead() =>
         LookAhead.IsWorthwhile ? LookAhead : CachedLookAhead.IsWorthwhile ? CachedLookAhead : null;

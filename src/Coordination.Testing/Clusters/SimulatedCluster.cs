@@ -36,9 +36,12 @@ internal sealed class SimulatedCluster : IServers
         SegmentBytes = 4096 * random.Next(2, 17);
         if (mix.ShortagesPerMinute > 0)
             SegmentBytes <<= 2 * random.Next(3); // A shortage ends a replica that needs a new segment.
+        SeededRandom bases = simulation.Random.Fork("bases");
         Snapshots = new SnapshotPolicy(Entries: random.Next(10, 300), EntriesKept: random.Next(50))
         {
             EntriesPerDigest = random.Next(16, 65),
+            LeastBaseBytes = bases.Chance(0.5) ? 0 : long.MaxValue,
+            ShareOfChanges = 0.25 * bases.Next(1, 9),
         };
         Network = new SimulatedNetwork(simulation)
         {

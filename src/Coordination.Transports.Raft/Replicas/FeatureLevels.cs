@@ -24,8 +24,11 @@ internal sealed class FeatureLevels(byte self, byte own)
     /// <summary>From this level on, a snapshot names its cluster: format 2 of <see cref="SnapshotHeader"/>.</summary>
     public const byte NamedSnapshots = 2;
 
+    /// <summary>From this level on, a snapshot may have a base: see <see cref="LinkedSnapshotWriter"/>.</summary>
+    public const byte LinkedSnapshots = 3;
+
     /// <summary>The level of this version.</summary>
-    public const byte Newest = NamedSnapshots;
+    public const byte Newest = LinkedSnapshots;
 
     // Members report to their leader at every tick. One that is silent may come back with an older version.
     private const int TicksOfReport = 10;
@@ -87,6 +90,10 @@ internal sealed class FeatureLevels(byte self, byte own)
     /// <summary>The level that these members have agreed on.</summary>
     public static byte LevelOf(Membership members) =>
         ClusterOrigin.TryRead(members.Context.Span, out ClusterOrigin origin) ? origin.Level : First;
+
+    /// <summary>Creates the header of a snapshot in the newest format that all of its members can read.</summary>
+    public static SnapshotHeader HeaderFor(LogPosition position, Membership members, Guid cluster) =>
+        new(position, members) { Cluster = LevelOf(members) >= NamedSnapshots ? cluster : default };
 
     private byte RecentLevelOf(byte member) =>
         _ticks - _said[member].Tick <= TicksOfReport ? _said[member].Level : First;

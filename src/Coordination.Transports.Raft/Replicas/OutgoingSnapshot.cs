@@ -14,7 +14,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="position">The position of the snapshot.</param>
 /// <param name="file">The snapshot.</param>
 /// <param name="time">The clock.</param>
-internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorageFile file, TimeProvider time)
+internal sealed class OutgoingSnapshot(long term, LogPosition position, IReadableFile file, TimeProvider time)
 {
     public const int MostUnconfirmedParts = 4;
 
@@ -44,7 +44,7 @@ internal sealed class OutgoingSnapshot(long term, LogPosition position, IStorage
 
     public LogPosition Position => position;
 
-    public IStorageFile File => file;
+    public IReadableFile File => file;
 
     /// <summary>When the receiver has last asked, as a timestamp.</summary>
     public long Asked { get; set; }

@@ -86,7 +86,7 @@ internal sealed partial class PartsAssembly(
     {
         SnapshotFiles files = directory.Snapshots;
         IWorkScheduler disk = directory.Options.Scheduler ?? _scheduler;
-        parts.Taker = new SnapshotTaker(files, OnSnapshot, _time, logger, disk, fail)
+        parts.Taker = new SnapshotTaker(files, restored.Bases, OnSnapshot, _time, logger, disk, fail)
         {
             LastZxid = restored.Stored.Zxid,
         };

@@ -28,6 +28,9 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
         Header.Position.Index, Header.Position.Index == 0 ? -1 : Tree.LastZxid.Value, Tree.ZnodeCount,
         Tree.ContentBytes);
 
+    /// <summary>Has the tree of that snapshot's base, if the next snapshot can build on it.</summary>
+    public BaseKeeper Bases { get; } = new();
+
     /// <summary>The size of the payloads that were applied since that snapshot, in bytes.</summary>
     public long ReplayedBytes { get; init; }
 
@@ -67,7 +70,7 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
             log.Entries is [{ Kind: EntryKind.Members }, ..] ? StorageFault.TooNew : StorageFault.Damaged,
             $"{directory.Storage.Locate("log")} does not begin with a list of members that this version can read.");
 
-        string? Try(LogPosition position, IStorageFile file)
+        string? Try(LogPosition position, IReadableFile file)
         {
             string? fault = newest?.FaultOf(position);
             if (fault is null)
@@ -85,7 +88,7 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
     /// <exception cref="StorageException">A later version wrote the snapshot.</exception>
     public static RestoredTree? TryLoad(SnapshotFiles files, LogPosition position, out string? fault)
     {
-        using IStorageFile? file = files.Open(position);
+        using IReadableFile? file = files.Open(position);
         string? found = null;
         RestoredTree? tree = LaterVersion.Read(
             files.Locate(position), () => file is null ? null : TryLoad(file, position, files.Cluster, out found));
@@ -102,14 +105,15 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
     /// <param name="fault">What is wrong with it, as a sentence that names the offset.</param>
     /// <param name="background">What does a part of the work; null if nobody does.</param>
     /// <param name="isOver">Returns true to cancel.</param>
+    /// <param name="policy">The policy of a replica that goes on with this tree; null to keep no base.</param>
     /// <exception cref="OperationCanceledException">It was cancelled. The file may be whole.</exception>
     /// <exception cref="StorageException">A later version wrote the snapshot.</exception>
     public static RestoredTree? TryLoad(
-        IStorageFile file, LogPosition position, Guid cluster, out string? fault, IWorkScheduler? background = null,
-        Func<bool>? isOver = null)
+        IReadableFile file, LogPosition position, Guid cluster, out string? fault, IWorkScheduler? background = null,
+        Func<bool>? isOver = null, SnapshotPolicy? policy = null)
     {
-        fault = "at offset 0: its header is invalid.";
-        if (!SnapshotHeader.TryRead(file, out SnapshotHeader? header, out int length))
+        fault = file.Describe(0, "its header is invalid.");
+        if (!SnapshotHeader.TryRead(file, out SnapshotHeader? header, out int length) || header.Link is not null)
             return null;
         if (!ClusterOrigin.TryRead(header.Members.Context.Span, out ClusterOrigin origin))
             throw new StorageException(StorageFault.TooNew, "A snapshot has an origin in an unknown format.");
@@ -125,7 +129,9 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
             return null;
         }
 
-        var reader = new SnapshotReader(Beside, FreshPages.Ask);
+        SnapshotHeader? start = (file as LinkedSnapshot)?.Base;
+        long? mostChangedBytes = start is null ? null : policy?.MostChangedBytes(file.Length);
+        var reader = new SnapshotReader(Beside, FreshPages.Ask) { KeepsBase = mostChangedBytes is not null };
         byte[] piece = new byte[Math.Min(PieceBytes, file.Length)];
         long offset = length;
         for (int read; reader.Fault is null && (read = file.Read(offset, piece)) > 0; offset += read)
@@ -138,8 +144,17 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
         bool isWhole = reader.TryFinish(out ZnodeTree? tree, out SnapshotFault? found);
         if (reader.IsOfLaterVersion)
             throw new StorageException(StorageFault.TooNew, found!.Reason); // Not null: that is a fault.
-        fault = isWhole ? null : $"at offset {length + found!.Offset}: {found.Reason}"; // Not null: it is not whole.
-        return isWhole ? new RestoredTree(tree!, header, origin) : null; // Not null: it is whole.
+        fault = isWhole ? null : file.Describe(length + found!.Offset, found.Reason); // Not null: it is not whole.
+        if (tree is null)
+            return null;
+        var restored = new RestoredTree(tree, header, origin);
+        if (start is not null && mostChangedBytes is { } most && reader.Base is { } image)
+        {
+            restored.Bases.KeepUntil(tree.Captured.OutlivedBytes + most);
+            restored.Bases.Tree = new BaseTree(start, image);
+        }
+
+        return restored;
 
         Func<string?> Beside(Func<string?> work)
         {

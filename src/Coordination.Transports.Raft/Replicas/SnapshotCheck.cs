@@ -24,27 +24,29 @@ internal static class SnapshotCheck
     /// <summary>Checks the checksums and the end of a snapshot, if it exists.</summary>
     private static void RequireWhole(SnapshotFiles files, LogPosition position)
     {
-        using IStorageFile? file = files.Open(position);
+        using IReadableFile? file = files.Open(position);
         if (file is not null && LaterVersion.Read(files.Locate(position), () => FindFault(file)) is { } fault)
             Refuse(files.Describe(position, fault));
     }
 
     /// <summary>Checks the checksums and the end of a snapshot; null if they are right. Builds no tree.</summary>
-    public static string? FindFault(IStorageFile file)
+    /// <param name="file">The snapshot.</param>
+    /// <param name="isOver">Returns true to cancel. The snapshot then seems to end there.</param>
+    public static string? FindFault(IReadableFile file, Func<bool>? isOver = null)
     {
         if (!SnapshotHeader.TryRead(file, out _, out int length))
-            return "at offset 0: its header is invalid.";
+            return file.Describe(0, "its header is invalid.");
         var chunks = new ChunkAssembler();
         byte[] piece = new byte[PieceBytes];
         long offset = length;
-        for (int read; (read = file.Read(offset, piece)) > 0;)
+        for (int read; isOver?.Invoke() != true && (read = file.Read(offset, piece)) > 0;)
         {
             for (ReadOnlySpan<byte> rest = piece.AsSpan(0, read); !rest.IsEmpty;)
             {
                 int used = chunks.Take(rest, out string? fault);
                 offset += used;
                 if (fault is not null)
-                    return $"at offset {offset}: {fault}";
+                    return file.Describe(offset, fault);
                 rest = rest[used..];
                 chunks.Skip(Math.Max(0, chunks.Payload.Length - sizeof(ulong))); // The end mark may span two chunks.
             }
@@ -54,6 +56,6 @@ internal static class SnapshotCheck
         bool isEnded = !chunks.IsWithinChunk
             && BinaryPrimitives.TryReadUInt64LittleEndian(chunks.Payload, out ulong end)
             && end == SnapshotFormat.EndMagic;
-        return isEnded ? null : $"at offset {offset}: The snapshot ends too early.";
+        return isEnded ? null : file.Describe(offset, "The snapshot ends too early.");
     }
 }

@@ -31,7 +31,18 @@ internal sealed record SnapshotPolicy(
     /// snapshots cost each write the same, however large the tree is (Raft thesis §5.1.3). A longer log would delay the
     /// start. In a <see cref="Lull"/>, a tenth of the tree is enough, but not fewer than <see cref="Entries"/>.
     /// </summary>
-    public static SnapshotPolicy Production { get; } = new() { ShareOfTree = 0.5, ShareInLull = 0.1 };
+    public static SnapshotPolicy Production { get; } = new()
+    {
+        ShareOfTree = 0.5,
+        ShareInLull = 0.1,
+        LeastBaseBytes = 16 << 20, // A smaller tree costs less than the log between two snapshots.
+    };
+
+    /// <summary>The size of a tree from which its snapshots have a base, in bytes. Default: none has one.</summary>
+    public long LeastBaseBytes { get; init; } = long.MaxValue;
+
+    /// <summary>The largest size of the changes since a base, as a share of the tree.</summary>
+    public double ShareOfChanges { get; init; } = 0.125;
 
     /// <summary>The least size of the new entries before a snapshot, as a share of the tree.</summary>
     public double ShareOfTree { get; init; }
@@ -65,6 +76,12 @@ internal sealed record SnapshotPolicy(
 
     /// <summary>Estimates the size of a snapshot in bytes. It has the parameters of <see cref="For"/>.</summary>
     public static long SizeOf(int znodes, long bytes) => bytes + ((long)StatBytes * znodes);
+
+    /// <summary>
+    /// Returns the largest size of the changes since a base, for a tree of this size in bytes; null if it has no base.
+    /// </summary>
+    public long? MostChangedBytes(long treeBytes) =>
+        treeBytes < LeastBaseBytes ? null : (long)(ShareOfChanges * treeBytes);
 
     /// <summary>Returns the limits for a tree of this size.</summary>
     /// <param name="znodes">The number of znodes.</param>

@@ -80,12 +80,12 @@ internal sealed class SnapshotReplay
     private string? Load()
     {
         ThrowIfCancelled();
-        using IStorageFile? file = _directory.Snapshots.Open(_position);
+        using IReadableFile? file = _directory.Snapshots.Open(_position);
         if (file is null)
             return "it is gone.";
         _tree = RestoredTree.TryLoad(
             file, _position, _directory.Snapshots.Cluster, out string? fault, _directory.Options.Background,
-            () => _isCancelled);
+            () => _isCancelled, _policy);
         return fault;
     }
 
@@ -93,7 +93,7 @@ internal sealed class SnapshotReplay
     private long FindTreeIndex()
     {
         SegmentChain chain = _chain.Result;
-        using IStorageFile? file = _directory.Snapshots.Open(_position);
+        using IReadableFile? file = _directory.Snapshots.Open(_position);
         long mostSnapshotBytes = (file?.Length ?? 0) + chain.Lengths.Sum();
         long usual = KeptBefore(Committed.LastIndex);
         return _isAlone || _directory.Storage.FreeBytes >= mostSnapshotBytes

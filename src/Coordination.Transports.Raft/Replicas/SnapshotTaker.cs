@@ -6,13 +6,15 @@ namespace Coordination.Transports.Raft.Replicas;
 
 /// <summary>Writes images of the tree to the disk, while the tree continues to change.</summary>
 /// <param name="files">The snapshots on the disk.</param>
-/// <param name="written">Called for each snapshot that is durable, with its size in bytes.</param>
+/// <param name="bases">Has the tree of the newest base.</param>
+/// <param name="written">Called for each snapshot that is durable, with its size or an estimate, in bytes.</param>
 /// <param name="time">The clock.</param>
 /// <param name="logger">The logger for snapshots that lack room on the disk, a file handle or memory.</param>
 /// <param name="scheduler">The scheduler that runs the actor.</param>
 /// <param name="fail">Called if the actor throws an exception.</param>
 internal sealed partial class SnapshotTaker(
     SnapshotFiles files,
+    BaseKeeper bases,
     Action<SnapshotHeader, long> written,
     TimeProvider time,
     ILogger logger,
@@ -28,6 +30,7 @@ internal sealed partial class SnapshotTaker(
     private const int LeastGainDivisor = 8;
 
     private readonly SnapshotPace _pace = new(time);
+    private LinkedSnapshotWriter? _linked;
     private volatile bool _isTaking;
     private volatile SnapshotShortage _shortage;
     private long _lastZxid;
@@ -99,6 +102,8 @@ internal sealed partial class SnapshotTaker(
             {
                 if (shortage == SnapshotShortage.Room)
                     Volatile.Write(ref _tooFewBytes, MeasureTooFewBytes(due.Bytes));
+                if (shortage == SnapshotShortage.Memory)
+                    bases.Tree = null;
                 (_missed, _shortage) = ((HasMissed ? _missed : 0) + due.Growth, shortage);
                 if (_missed >= MostMissed)
                     throw;
@@ -123,9 +128,16 @@ internal sealed partial class SnapshotTaker(
 
     private bool TryWrite(in DueSnapshot due, out long bytes)
     {
+        _pace.Begin();
+        if (due.MostChangedBytes is { } most)
+        {
+            bytes = due.Bytes;
+            _linked ??= new LinkedSnapshotWriter(files, bases, IsOverAfterRest);
+            return _linked.TryWrite(new BaseTree(due.Header, due.Image), most);
+        }
+
         using SnapshotFileWriter file = files.Create(due.Header.Position);
         file.Write(due.Header.ToBytes());
-        _pace.Begin();
         bool isWhole = file.TryWrite(due.Image, IsOverAfterRest);
         if (isWhole)
             file.Commit();

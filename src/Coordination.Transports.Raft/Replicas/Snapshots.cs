@@ -38,6 +38,7 @@ internal sealed class Snapshots(
     private readonly long _restoredIndex = restored.Stored.Index;
     private readonly long _endOfStart = restored.LogEnd + 1;
     private readonly LogTrimming _trimming = new(policy.BytesPerTrim);
+    private readonly BaseKeeper _bases = restored.Bases;
     private Membership _members = restored.Header.Members;
     private SnapshotPolicy _limits = policy.For(restored.Stored.ZnodeCount, restored.Stored.ContentBytes);
     private long _entries = restored.Header.Position.Index - restored.Stored.Index;
@@ -71,6 +72,8 @@ internal sealed class Snapshots(
         parts.Receiver.ForgetCheckedUpTo(Applied.Index);
         if (_trimming.OnApplied(entries) is { } index)
             TrimLog(index);
+        if (_bases.IsKeeping)
+            _bases.DropIfPassed(ensemble.OutlivedBytes);
         TakeIfDue();
     }
 
@@ -104,6 +107,7 @@ internal sealed class Snapshots(
     {
         (Applied, _members) = (header.Position, header.Members);
         (_entries, _bytes) = (0, 0);
+        _bases.Drop();
         parts.Taker.OnInstalled();
         MeasureTree();
     }
@@ -147,8 +151,20 @@ internal sealed class Snapshots(
         (_entries, _bytes, _share) = (0, 0, Draw(random));
         LogPosition end = PlantedBugs.IsOn(PlantedBugs.SnapshotSaysLess)
             ? Applied with { Index = Applied.Index - 1 } : Applied;
-        SnapshotHeader header = SnapshotHeader.For(end, _members, files.Cluster);
-        parts.Taker.Take(new DueSnapshot(header, ensemble.Capture(), EstimatedBytes, growth));
+        SnapshotHeader header = FeatureLevels.HeaderFor(end, _members, files.Cluster);
+        parts.Taker.Take(new DueSnapshot(header, ensemble.Capture(), EstimatedBytes, growth, AllowBase()));
+    }
+
+    // Returns the largest size of the changes since a base; null if the snapshot is to have no base.
+    private long? AllowBase()
+    {
+        bool isKnown = FeatureLevels.LevelOf(_members) >= FeatureLevels.LinkedSnapshots;
+        long? most = isKnown ? policy.MostChangedBytes(EstimatedBytes) : null;
+        if (most is { } bytes)
+            _bases.KeepUntil(ensemble.OutlivedBytes + bytes);
+        else
+            _bases.Drop();
+        return most;
     }
 
     private static double Draw(Random random) => 0.75 + random.NextDouble() / 2;

@@ -45,6 +45,9 @@ internal sealed class TreeReplay(RestoredTree restored)
             rest = rest[count..];
         }
 
+        // That is the only image so far. Without it, sets need no new records.
+        if (restored.Bases.DropIfPassed(restored.Tree.Captured.OutlivedBytes))
+            restored.Tree.Captured.ForgetImages();
         if (!entries.IsEmpty)
             _header = _header with { Position = entries[^1].Position };
     }

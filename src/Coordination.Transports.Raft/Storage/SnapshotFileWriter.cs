@@ -41,19 +41,12 @@ internal sealed class SnapshotFileWriter(
     /// <summary>Writes a tree. Returns false if it was cancelled.</summary>
     /// <param name="image">The tree.</param>
     /// <param name="isOver">Returns true to cancel.</param>
-    public bool TryWrite(TreeImage image, Func<bool>? isOver = null)
-    {
-        var writer = new SnapshotWriter(image);
-        var chunk = new ArrayBufferWriter<byte>();
-        for (; writer.TryWriteChunk(chunk); chunk.ResetWrittenCount())
-        {
-            if (isOver?.Invoke() == true)
-                return false;
-            Write(chunk.WrittenSpan);
-        }
+    public bool TryWrite(TreeImage image, Func<bool>? isOver = null) =>
+        TryWrite(new SnapshotWriter(image).TryWriteChunk, isOver);
 
-        return true;
-    }
+    /// <summary>Like the other method, for the changes of a tree.</summary>
+    public bool TryWrite(TreeChanges changes, Func<bool>? isOver = null) =>
+        TryWrite(new ChangesWriter(changes).TryWriteChunk, isOver);
 
     /// <summary>Gives the file its final name. Returns when the tree is durable under this name.</summary>
     public void Commit()
@@ -83,6 +76,19 @@ internal sealed class SnapshotFileWriter(
         {
             // This would hide the error that has ended the writing. The next start deletes the file.
         }
+    }
+
+    private bool TryWrite(Func<IBufferWriter<byte>, bool> tryWriteChunk, Func<bool>? isOver)
+    {
+        var chunk = new ArrayBufferWriter<byte>();
+        for (; tryWriteChunk(chunk); chunk.ResetWrittenCount())
+        {
+            if (isOver?.Invoke() == true)
+                return false;
+            Write(chunk.WrittenSpan);
+        }
+
+        return true;
     }
 
     private void Sync()

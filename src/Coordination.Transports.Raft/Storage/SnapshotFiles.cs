@@ -1,29 +1,30 @@
 using System.Collections.Concurrent;
-using System.Globalization;
 using Coordination.Raft;
 
 namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>
 /// The snapshots on the disk. Each has a file, which is named after its position. The file gets this name only when it
-/// is complete and durable, and is never changed afterwards.
+/// is complete and durable, and is never changed afterwards. The file may link to one of the
+/// <see cref="Bases"/>.
 /// </summary>
 internal sealed class SnapshotFiles(IStorage storage)
 {
     public const string Directory = "snap";
-
-    private const string Extension = ".snap";
-    private const string UnfinishedExtension = ".tmp";
-    private const string DamagedExtension = ".damaged";
+    public const string Extension = ".snap";
+    public const string UnfinishedExtension = ".tmp";
+    public const string DamagedExtension = ".damaged";
 
     // The snapshots that were found damaged or could not be read.
     private readonly ConcurrentDictionary<LogPosition, bool> _passedOver = [];
 
     /// <summary>Tries to load a snapshot. Returns its fault; null if it has none.</summary>
-    public delegate string? Loader(LogPosition position, IStorageFile file);
+    public delegate string? Loader(LogPosition position, IReadableFile file);
 
     /// <summary>The cluster that the directory belongs to.</summary>
     public Guid Cluster { get; set; }
+
+    public BaseFiles Bases { get; } = new(storage);
 
     /// <inheritdoc cref="IStorage.FreeBytes" />
     public long FreeBytes => storage.FreeBytes;
@@ -38,18 +39,25 @@ internal sealed class SnapshotFiles(IStorage storage)
     /// <summary>Begins a snapshot. It exists when it is committed.</summary>
     /// <param name="position">Its last entry.</param>
     /// <param name="isReceived">Whether the leader sends it. This replica may take the same one meanwhile.</param>
-    public SnapshotFileWriter Create(LogPosition position, bool isReceived = false)
+    /// <param name="isLinked">Whether it has a base. It then leaves a spare file to the next base.</param>
+    public SnapshotFileWriter Create(LogPosition position, bool isReceived = false, bool isLinked = false)
     {
         string name = NameOf(position);
         string unfinished = name[..^Extension.Length] + (isReceived ? ".received" : "") + UnfinishedExtension;
-        return new SnapshotFileWriter(storage, Directory, unfinished, name, reuses: !isReceived)
+        return new SnapshotFileWriter(storage, Directory, unfinished, name, reuses: !isReceived && !isLinked)
         {
             Committed = () => _passedOver.TryRemove(position, out _), // It may replace one that was passed over.
         };
     }
 
-    /// <summary>Opens a snapshot. Returns null if it does not exist.</summary>
-    public IStorageFile? Open(LogPosition position) => storage.Open(NameOf(position));
+    /// <summary>Opens a snapshot, with its base if it has one. Returns null if it does not exist.</summary>
+    /// <exception cref="StorageException">A file cannot be read, or a later version wrote its header.</exception>
+    public IReadableFile? Open(LogPosition position) => storage.Open(NameOf(position)) is { } file
+        ? LaterVersion.Read(Locate(position), () => LinkedSnapshot.Of(file, storage))
+        : null;
+
+    /// <summary>Returns the base of a snapshot; null if it has none, or if its header cannot be used.</summary>
+    public BaseName? BaseOf(LogPosition position) => Bases.TryReadHeader(NameOf(position))?.Link?.Base;
 
     /// <summary>
     /// Loads the newest valid snapshot that the log continues, and returns its position. Returns 0 if there is none and
@@ -148,6 +156,10 @@ internal sealed class SnapshotFiles(IStorage storage)
         }
     }
 
+    /// <summary>Parses the name of a file, without its directory. Returns null if it is not a snapshot's.</summary>
+    public static LogPosition? Parse(string file) =>
+        file.EndsWith(Extension, StringComparison.Ordinal) ? PositionName.Parse(file[..^Extension.Length]) : null;
+
     private bool HasRoomBeside(string name)
     {
         try
@@ -179,7 +191,7 @@ internal sealed class SnapshotFiles(IStorage storage)
     {
         try
         {
-            using IStorageFile? file = Open(position);
+            using IReadableFile? file = Open(position);
             string? fault = file is null
                 ? "it is missing."
                 : LaterVersion.Read(Locate(position), () => tryLoad(position, file));
@@ -191,16 +203,7 @@ internal sealed class SnapshotFiles(IStorage storage)
         }
     }
 
-    private static string NameOf(LogPosition position) =>
-        $"{Directory}/{position.Index:x16}-{position.Term:x8}{Extension}";
-
-    private static LogPosition? Parse(string file) =>
-        file.EndsWith(Extension, StringComparison.Ordinal)
-        && file[..^Extension.Length].Split('-') is [var index, var term]
-        && long.TryParse(index, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out long indexValue)
-        && long.TryParse(term, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out long termValue)
-            ? new LogPosition(indexValue, termValue)
-            : null;
+    private static string NameOf(LogPosition position) => $"{Directory}/{PositionName.Of(position)}{Extension}";
 
     private sealed record Failure(LogPosition Position, string Fault, bool IsDamaged);
 }

@@ -287,13 +287,19 @@ internal sealed class WriteAheadLog : IDisposable
         if (TryList(() => ListUnneeded(_segments[first])) is not { } unneeded)
             return false; // The next snapshot finds these files again.
         _segments.RemoveRange(0, first);
-
-        // Writes wait while the room is freed, so do that here only if the disk is nearly full.
-        if (Shortage is null)
-            _directory.Storage.DeleteWithoutWaiting(unneeded);
-        else
-            unneeded.ForEach(_directory.Storage.Delete);
+        Delete(unneeded);
+        if (TryList(() => _directory.Snapshots.Bases.FindUnneeded(_state.OlderSnapshot)) is [_, ..] bases)
+            Delete(bases);
         return first > 0;
+    }
+
+    // Writes wait while the room is freed, so do that here only if the disk is nearly full.
+    private void Delete(List<string> names)
+    {
+        if (Shortage is null)
+            _directory.Storage.DeleteWithoutWaiting(names);
+        else
+            names.ForEach(_directory.Storage.Delete);
     }
 
     private List<string> ListUnneeded(SegmentHeader firstNeeded) =>

@@ -32,14 +32,12 @@ internal sealed class ImageWalk
         _firstChild.AsSpan().Fill(None);
         for (int slot = 1; slot < image.SlotCount; slot++)
         {
-            if (this[slot] is not { IsNone: false } znode)
+            if (image[slot] is not { IsNone: false } znode)
                 continue;
             _nextSibling[slot] = _firstChild[znode.ParentSlot];
             _firstChild[znode.ParentSlot] = slot;
         }
     }
-
-    private Znode this[int slot] => ZnodeSlots.Look(_image.Pages, slot);
 
     public bool TryNext(out Znode znode, out int depth)
     {
@@ -51,7 +49,7 @@ internal sealed class ImageWalk
 
         int slot = _waiting[^1];
         _waiting.RemoveAt(_waiting.Count - 1);
-        znode = this[slot];
+        znode = _image[slot];
         if (_firstChild[slot] != None)
             AddChildrenOf(slot);
         return true;

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Numerics;
 using System.Runtime.CompilerServices;
@@ -43,7 +44,9 @@ internal sealed class RecordWriter(int capacity = 4 << 10)
         bytes.CopyTo(Reserve(bytes.Length));
     }
 
-    public void Text(string text)
+    public void Text(string text) => Text((text ?? throw new ArgumentNullException(nameof(text))).AsSpan());
+
+    public void Text(ReadOnlySpan<char> text)
     {
         int length = Encoding.UTF8.GetByteCount(text);
         Number(length);
@@ -58,6 +61,22 @@ internal sealed class RecordWriter(int capacity = 4 << 10)
         if (_start == _end)
             _start = _end = 0; // What comes next is written where the processor's cache still has the buffer.
         return taken;
+    }
+
+    /// <summary>Moves bytes from the front into one chunk of a snapshot. Returns false if there are none.</summary>
+    public bool TryTakeChunk(IBufferWriter<byte> sink)
+    {
+        int length = Math.Min(Length, SnapshotFormat.PayloadBytes);
+        if (length == 0)
+            return false;
+
+        ReadOnlySpan<byte> payload = Take(length);
+        Span<byte> chunk = sink.GetSpan(SnapshotFormat.ChunkHeaderBytes + length);
+        BinaryPrimitives.WriteInt32LittleEndian(chunk, length);
+        BinaryPrimitives.WriteUInt32LittleEndian(chunk[4..], SnapshotFormat.Crc32C(payload));
+        payload.CopyTo(chunk[SnapshotFormat.ChunkHeaderBytes..]);
+        sink.Advance(SnapshotFormat.ChunkHeaderBytes + length);
+        return true;
     }
 
     private void LongNumber(ulong value)

@@ -14,11 +14,17 @@ namespace Coordination.Tree.Snapshots;
 /// before their children, and siblings are sorted by name.</para>
 /// <para>Numbers are little-endian, or have a variable length with seven bits in each byte. An ACL is written at its
 /// first use, and later only its number.</para>
+/// <para>A snapshot can also be <see cref="TreeChanges"/>, followed by the snapshot of the tree before them. Their
+/// records are one header, all sessions, the removed paths with children first, and the new or changed znodes with
+/// parents first. Each of these znodes has its path in place of its depth and name.</para>
 /// </remarks>
 internal static class SnapshotFormat
 {
     public const ulong Magic = 0x45455254_524f4f43; // "COORTREE"
     public const int Version = 2;
+
+    /// <summary>The version of a snapshot that begins with changes.</summary>
+    public const int ChangesVersion = 3;
 
     /// <summary>The oldest version that can be read. It has no limits for kept answers.</summary>
     public const int OldestVersion = 1;
@@ -42,6 +48,8 @@ internal static class SnapshotFormat
     public const byte SessionRecord = 1;
     public const byte ZnodeRecord = 2;
     public const byte FooterRecord = 3;
+    public const byte RemovalRecord = 4;
+    public const byte ChangeRecord = 5;
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static uint Crc32C(ReadOnlySpan<byte> bytes, uint crc = uint.MaxValue)

@@ -36,6 +36,18 @@ public sealed class SnapshotReader
     /// <summary>Whether the <see cref="Fault"/> is a later format, and not damage.</summary>
     internal bool IsOfLaterVersion => _loader.IsOfLaterVersion;
 
+    /// <summary>Whether to take an image for <see cref="Base"/>.</summary>
+    internal bool KeepsBase
+    {
+        init => _loader.KeepsBase = value;
+    }
+
+    /// <summary>
+    /// The tree before the snapshot's <see cref="TreeChanges"/>, or the tree itself if there are none. It is null until
+    /// the end, and without <see cref="KeepsBase"/>.
+    /// </summary>
+    internal TreeImage? Base => _loader.Base;
+
     /// <summary>Reads the next piece. Returns false if the snapshot is invalid: see <see cref="Fault"/>.</summary>
     public bool TryRead(ReadOnlySpan<byte> input)
     {

@@ -56,4 +56,6 @@ public sealed class TreeImage
 
     /// <summary>The sessions in the order of their ids.</summary>
     internal SessionImage[] Sessions { get; }
+
+    internal Znode this[int slot] => ZnodeSlots.Look(Pages, slot);
 }

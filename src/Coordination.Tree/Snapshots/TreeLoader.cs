@@ -12,7 +12,8 @@ namespace Coordination.Tree.Snapshots;
 internal sealed class TreeLoader(Func<Func<string?>, Func<string?>>? beside, Action<Span<byte>>? announce)
 {
     private ZnodeLoader? _znodes;
-    private Header? _header;
+    private ChangesLoader? _changes;
+    private TreeHeader? _header;
     private TreeState? _state;
     private int _sessions;
 
@@ -20,6 +21,12 @@ internal sealed class TreeLoader(Func<Func<string?>, Func<string?>>? beside, Act
 
     /// <inheritdoc cref="SnapshotReader.IsOfLaterVersion" />
     public bool IsOfLaterVersion { get; private set; }
+
+    /// <inheritdoc cref="SnapshotReader.KeepsBase" />
+    public bool KeepsBase { get; set; }
+
+    /// <inheritdoc cref="SnapshotReader.Base" />
+    public TreeImage? Base { get; private set; }
 
     // The digest would find these planted bugs immediately. But the simulation must find such bugs without the digest.
     private static bool IsPlanted => PlantedBugs.IsOn(PlantedBugs.SnapshotLacksAnswers)
@@ -36,7 +43,7 @@ internal sealed class TreeLoader(Func<Func<string?>, Func<string?>>? beside, Act
         if (IsEnded)
             record.Fail("there is data after the end");
         else if (_header is null || _state is null || _znodes is null)
-            LoadHeader(ref record);
+            LoadBeforeTree(ref record);
         else
             LoadNext(ref record, offset, _header, _state, _znodes);
     }
@@ -55,50 +62,43 @@ internal sealed class TreeLoader(Func<Func<string?>, Func<string?>>? beside, Act
         return new ZnodeTree(_state, _header.Zxid, _header.TimeMs);
     }
 
-    private void LoadHeader(ref RecordReader record)
+    private void LoadBeforeTree(ref RecordReader record)
     {
-        if (record.UInt64() != SnapshotFormat.Magic)
-            record.Fail("the data does not begin like a snapshot");
-        ulong version = record.Number();
-        IsOfLaterVersion = !record.IsBad && version > SnapshotFormat.Version;
-        if (version is < SnapshotFormat.OldestVersion or > SnapshotFormat.Version)
-            record.Fail($"the format is version {version}, not {SnapshotFormat.Version}");
-
-        var zxid = new Zxid(record.Int64());
-        long timeMs = record.Int64();
-        TreeSettings settings = ReadSettings(ref record, version);
-        long opened = record.Int64();
-        int sessions = record.Count(int.MaxValue, "the number of sessions");
-        int znodes = record.Count(int.MaxValue, "the number of znodes");
-        if (znodes < ReservedPaths.Count)
-            record.Fail("there are fewer znodes than in an empty tree");
-        if (record.IsBad)
+        if (_changes is { IsComplete: false })
+        {
+            _changes.Load(ref record);
             return;
+        }
 
-        _header = new Header(zxid, timeMs, sessions, znodes);
-        _state = new TreeState(settings);
-        _state.Store.Segments.Announce = announce;
-        _znodes = new ZnodeLoader(_state, beside);
-        _state.Sessions.Opened = opened;
+        TreeHeader header = TreeHeader.Read(ref record, out ulong version);
+        IsOfLaterVersion = version > SnapshotFormat.ChangesVersion;
+        if (version == SnapshotFormat.ChangesVersion)
+            BeginChanges(ref record, header);
+        else if (!record.IsBad)
+            BeginTree(header);
     }
 
-    private static TreeSettings ReadSettings(ref RecordReader record, ulong version)
+    private void BeginChanges(ref RecordReader record, TreeHeader header)
     {
-        bool enforceQuota = record.Flag("the setting for quotas");
-        var settings = new TreeSettings { EnforceQuota = enforceQuota, PathSeed = record.UInt64() };
-        if (version == SnapshotFormat.OldestVersion)
-            return settings;
+        if (_changes is not null)
+            record.Fail("changes follow other changes");
+        var changes = new ChangesLoader(header, ref record);
+        if (!record.IsBad)
+            _changes = changes;
+    }
 
-        int answers = record.Count(SnapshotFormat.MostKeptAnswers, "the limit of kept answers");
-        long bytes = record.Int64();
-        if (!record.IsBad && (answers == 0 || bytes is < 1 or > SnapshotFormat.MostKeptAnswerBytes))
-            record.Fail("a limit of kept answers is out of range");
-        return record.IsBad ? settings : settings with { KeptAnswers = answers, KeptAnswerBytes = bytes };
+    private void BeginTree(TreeHeader header)
+    {
+        _header = header;
+        _state = new TreeState(header.Settings);
+        _state.Store.Segments.Announce = announce;
+        _znodes = new ZnodeLoader(_state, beside);
+        _state.Sessions.Opened = header.SessionsOpened;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void LoadNext(
-        ref RecordReader record, long offset, Header header, TreeState state, ZnodeLoader znodes)
+        ref RecordReader record, long offset, TreeHeader header, TreeState state, ZnodeLoader znodes)
     {
         switch (record.Byte())
         {
@@ -127,7 +127,7 @@ internal sealed class TreeLoader(Func<Func<string?>, Func<string?>>? beside, Act
     }
 
     private void LoadFooter(
-        ref RecordReader record, long offset, Header header, TreeState state, ZnodeLoader loader)
+        ref RecordReader record, long offset, TreeHeader header, TreeState state, ZnodeLoader loader)
     {
         int sessions = record.Count(int.MaxValue, "the number of sessions");
         int znodes = record.Count(int.MaxValue, "the number of znodes");
@@ -140,22 +140,32 @@ internal sealed class TreeLoader(Func<Func<string?>, Func<string?>>? beside, Act
             record.Fail("the end does not match the beginning");
         else if (loader.End(offset) is not null)
             record.Fail("an earlier znode is invalid"); // The error of that znode is reported, as it comes first.
-        else if (state.Store.Walk(ReservedPaths.Config, out _) is null
-            || state.Store.Walk(ReservedPaths.Quota, out int quota) is null)
-            record.Fail("a reserved znode is missing");
-        else if (unchecked(state.Store.Digest + state.Sessions.Digest) != digest && !IsPlanted)
-            record.Fail("the digest of the tree does not match that of the snapshot");
+        else if ((Complete(state, digest) ?? ApplyChanges(state, header)) is { } fault)
+            record.Fail(fault);
         else
-            Finish(state, quota);
+            IsEnded = true;
     }
 
-    // Only at this point has all linking ended.
-    private void Finish(TreeState state, int quota)
+    private string? ApplyChanges(TreeState state, TreeHeader header)
     {
+        if (KeepsBase)
+            Base = new ZnodeTree(state, header.Zxid, header.TimeMs).Capture();
+        if (_changes is not { } changes)
+            return null;
+        (_header, _changes) = (changes.Header, null);
+        return changes.ApplyTo(state) ?? Complete(state, changes.Digest);
+    }
+
+    // Call it only when all linking has ended. Returns the fault of the tree; null if it has none.
+    private static string? Complete(TreeState state, UInt128 digest)
+    {
+        if (state.Store.Walk(ReservedPaths.Config, out _) is null
+            || state.Store.Walk(ReservedPaths.Quota, out int quota) is null)
+            return "a reserved znode is missing";
+        if (unchecked(state.Store.Digest + state.Sessions.Digest) != digest && !IsPlanted)
+            return "the digest of the tree does not match that of the snapshot";
         state.Quotas.RootSlot = quota;
         state.Acls.Sweep();
-        IsEnded = true;
+        return null;
     }
-
-    private sealed record Header(Zxid Zxid, long TimeMs, int Sessions, int Znodes);
 }

@@ -29,18 +29,7 @@ internal sealed class ZnodeReader(ulong pathSeed, RecordSegments segments)
         int nameLength = RecordReader.Decode(text, ref _name);
         if (nameLength < 0)
             record.Fail("a name is not UTF-8");
-        bool hasNoData = record.Flag("whether a znode has no data");
-        ReadOnlySpan<byte> data = record.Bytes(SnapshotFormat.MostDataBytes, "the length of data");
-        long czxid = record.Int64();
-        long mzxid = record.Int64();
-        long ctimeMs = record.Int64();
-        long mtimeMs = record.Int64();
-        int version = record.Int32("a version");
-        int acl = record.Count(_acls, "the number of an ACL");
-        IReadOnlyList<Acl>? newAcl = acl == _acls ? ReadAcl(ref record) : null;
-        ZnodeExtension? more = record.Flag("whether a znode is more than plain") ? ReadExtension(ref record) : null;
-        if (hasNoData && !data.IsEmpty)
-            record.Fail("a znode without data has some");
+        var fields = new ZnodeFields(ref record, _acls);
         if (record.IsBad)
             return;
 
@@ -53,52 +42,15 @@ internal sealed class ZnodeReader(ulong pathSeed, RecordSegments segments)
         (int parentSlot, ulong pathHash) = depth == 0
             ? (ZnodeStore.RootSlot, PathHash.Root(pathSeed))
             : (_line[depth - 1].Slot, PathHash.Child(_line[depth - 1].PathHash, name));
-        var header = new ZnodeHeader(pathHash, parentSlot, aclId: 0, czxid, ctimeMs)
-        {
-            Mzxid = mzxid,
-            MtimeMs = mtimeMs,
-            Version = version,
-        };
-        var znode = new Znode(name, data, header, hasNoData, segments);
-        into.Add(new ReadZnode(more is null ? znode : znode.With(more), parentSlot, acl, newAcl));
-        if (newAcl is not null)
+        var znode = new Znode(name, fields.Data, fields.HeaderAt(pathHash, parentSlot), fields.HasNoData, segments);
+        into.Add(new ReadZnode(
+            fields.More is { } more ? znode.With(more) : znode, parentSlot, fields.AclNumber, fields.NewAcl));
+        if (fields.NewAcl is not null)
             _acls++;
         if (depth == _line.Length)
             Array.Resize(ref _line, 2 * depth);
         _line[depth] = (Count, pathHash);
         _levels = depth + 1;
         Count++;
-    }
-
-    private static ZnodeExtension ReadExtension(ref RecordReader record)
-    {
-        long pzxid = record.Int64();
-        int creates = record.Int32("a number of creates");
-        int aversion = record.Int32("an ACL version");
-        byte kind = record.Byte();
-        if (kind > (byte)ZnodeKind.Ttl)
-            record.Fail("a znode is of an unknown kind");
-        return new ZnodeExtension
-        {
-            Pzxid = pzxid,
-            Creates = creates,
-            Aversion = aversion,
-            Kind = (ZnodeKind)kind,
-            Owner = record.Int64(),
-        };
-    }
-
-    private static IReadOnlyList<Acl> ReadAcl(ref RecordReader record)
-    {
-        int count = record.Count(SnapshotFormat.MostAclEntries, "the number of entries of an ACL");
-        var acl = new List<Acl>();
-        for (int i = 0; i < count && !record.IsBad; i++)
-        {
-            var permissions = (Permissions)record.Int32("permissions");
-            string scheme = record.Text(SnapshotFormat.MostTextBytes, "a scheme");
-            acl.Add(new Acl(permissions, new AuthId(scheme, record.Text(SnapshotFormat.MostTextBytes, "an id"))));
-        }
-
-        return acl.AsReadOnly();
     }
 }

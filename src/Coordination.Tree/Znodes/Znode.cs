@@ -190,6 +190,9 @@ internal readonly struct Znode
     /// <summary>Whether both refer to the same record. Their extensions may differ.</summary>
     public bool HasRecordOf(Znode other) => Offset == other.Offset && Bytes == other.Bytes;
 
+    /// <summary>Whether both refer to the same record and extension, or to none. It reads neither.</summary>
+    public bool IsExactly(Znode other) => _place == other._place && _holder == other._holder;
+
     /// <summary>
     /// Returns the data or the mark for null, which the caller may keep. Data in a segment is copied: the segment may
     /// be reused, and 100 bytes would keep megabytes alive.

@@ -12,6 +12,8 @@ internal sealed class ZnodeSlots
     private const int PageBits = 9; // A page has 8 KiB, which the first write after a capture copies.
     private const int PageSize = 1 << PageBits;
 
+    private static readonly Znode[] EmptyPage = new Znode[PageSize];
+
     // Pages after the highest slot that was ever used are null.
     private Znode[][] _pages = [];
     private bool[] _shared = [];
@@ -61,6 +63,9 @@ internal sealed class ZnodeSlots
 
     /// <summary>Returns the znode in a slot of captured pages.</summary>
     public static Znode Look(Znode[][] pages, int slot) => pages[slot >> PageBits][slot & (PageSize - 1)];
+
+    /// <summary>Returns one of the captured pages, or one of free slots if there are fewer. Do not change it.</summary>
+    public static Znode[] PageOrEmpty(Znode[][] pages, int page) => page < pages.Length ? pages[page] : EmptyPage;
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Put(int slot, Znode znode)

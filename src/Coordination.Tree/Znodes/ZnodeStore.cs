@@ -24,7 +24,6 @@ internal sealed class ZnodeStore
 
     private ZnodeJournal? _journal;
     private ulong _rootHash;
-    private long _capturedZxid = long.MinValue; // The zxid of the newest image.
 
     public ZnodeStore(AclTable acls)
     {
@@ -48,6 +47,8 @@ internal sealed class ZnodeStore
     public CachedLookAhead CachedLookAhead { get; }
 
     public ListedNames Names { get; }
+
+    public CapturedRecords Captured { get; } = new();
 
     public EphemeralIndex Ephemerals { get; } = new();
 
@@ -194,6 +195,7 @@ internal sealed class ZnodeStore
         _references.Replace(slot, previous, next);
         _digests.Replace(slot, previous, next);
         ContentBytes += next.ContentBytes - previous.ContentBytes;
+        Captured.OnReplaced(previous.Fields, next.Fields);
         if (!previous.HasRecordOf(next))
             Segments.Release(previous);
         if (previous.AclId != next.AclId)
@@ -212,7 +214,7 @@ internal sealed class ZnodeStore
     public bool TryOverwrite(int slot, Znode znode, ReadOnlySpan<byte> data, int version, long mzxid, long mtimeMs)
     {
         ref readonly ZnodeHeader header = ref znode.Fields;
-        if (data.IsEmpty || data.Length != header.DataBytes || header.Mzxid <= _capturedZxid || _journal is not null
+        if (data.IsEmpty || data.Length != header.DataBytes || Captured.Has(header) || _journal is not null
             || znode.IsShared || RecordSegments.ShouldMove(znode, mzxid))
             return false;
 
@@ -294,7 +296,7 @@ internal sealed class ZnodeStore
     /// <summary>Returns the slots as they are after the command with this zxid. They never change.</summary>
     public Znode[][] Capture(Zxid last)
     {
-        _capturedZxid = last.Value;
+        Captured.OnCaptured(last);
         return _slots.Capture();
     }
 
@@ -378,6 +380,7 @@ internal sealed class ZnodeStore
         Count--;
         ContentBytes -= znode.ContentBytes;
         _digests.Remove(slot, znode);
+        Captured.OnRemoved(znode.Fields);
         Segments.Release(znode);
         _acls.Release(znode.AclId);
         if (znode.Kind == ZnodeKind.Ephemeral)

@@ -7,6 +7,8 @@ internal static class DiskNames
 {
     public static string[] SnapshotNames(this SimulatedDisk disk) => NamesOf(disk, ".snap");
 
+    public static string[] BaseNames(this SimulatedDisk disk) => NamesOf(disk, ".base");
+
     public static string[] SegmentNames(this SimulatedDisk disk) => NamesOf(disk, ".log");
 
     private static string[] NamesOf(SimulatedDisk disk, string extension) =>

@@ -1,15 +1,10 @@
 namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>An open file. Every failure is a <see cref="StorageException"/>.</summary>
-internal interface IStorageFile : IDisposable
+internal interface IStorageFile : IReadableFile
 {
-    long Length { get; }
-
     /// <summary>Notes the name that the file was given while it is open, so that errors have that one.</summary>
     void OnRenamed(string location);
-
-    /// <summary>Reads until the span is full or the file ends. Returns the number of bytes read.</summary>
-    int Read(long offset, Span<byte> into);
 
     /// <summary>Writes all of the bytes. They are durable after the next <see cref="Sync"/>.</summary>
     void Write(long offset, ReadOnlySpan<byte> bytes);

@@ -42,6 +42,7 @@ internal sealed class SpareFiles(string root)
         try
         {
             return List(directory).Length < MostIn(directory)
+                && !IsSmallBesideBases(path)
                 && HasRoom(directory, RandomAccess.GetLength(file))
                 && IsUnused(path, file)
                 && TrySetAside(path);
@@ -139,6 +140,11 @@ internal sealed class SpareFiles(string root)
     // The target of a symbolic link belongs to somebody else.
     private static bool IsUnused(string path, SafeFileHandle file) =>
         new FileInfo(path).LinkTarget is null && FileUse.IsExclusive(file, names: 1);
+
+    // Such a snapshot would take the place of the next old base.
+    private static bool IsSmallBesideBases(string path) =>
+        path.EndsWith(SnapshotFiles.Extension, StringComparison.Ordinal)
+        && Directory.EnumerateFiles(DirectoryOf(path), $"*{BaseName.Extension}").Any();
 
     private static int MostIn(string directory) =>
         Path.GetFileName(directory) == SegmentName.Directory ? MostSegments : 1;

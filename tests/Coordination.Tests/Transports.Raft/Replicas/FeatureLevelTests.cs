@@ -114,7 +114,7 @@ public sealed class FeatureLevelTests
         for (int i = 0; i < 300; i++)
             await client.SetAsync("/a", default);
 
-        using IStorageFile? file = new SnapshotFiles(world.DiskOf(1)).Open(world.SnapshotsOf(1)[0]);
+        using IReadableFile? file = new SnapshotFiles(world.DiskOf(1)).Open(world.SnapshotsOf(1)[0]);
 
         Assert.NotNull(file);
         Assert.True(SnapshotHeader.TryRead(file, out SnapshotHeader? header, out _));

@@ -59,7 +59,7 @@ public sealed class NewestSnapshotTests
         LogPosition position = directory.Snapshots.List()[0];
         NewestSnapshot newest =
             Assert.IsType<NewestSnapshot>(NewestSnapshot.Begin(directory, new(EntriesKept: 10), isAlone: true));
-        using IStorageFile file = Assert.IsAssignableFrom<IStorageFile>(directory.Snapshots.Open(position));
+        using IReadableFile file = Assert.IsAssignableFrom<IReadableFile>(directory.Snapshots.Open(position));
 
         newest.Cancel();
 

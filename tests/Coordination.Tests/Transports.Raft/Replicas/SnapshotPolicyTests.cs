@@ -88,7 +88,7 @@ public sealed class SnapshotPolicyTests
 
         long NewestBytes()
         {
-            using IStorageFile? file = new SnapshotFiles(world.DiskOf(1)).Open(world.SnapshotsOf(1)[0]);
+            using IReadableFile? file = new SnapshotFiles(world.DiskOf(1)).Open(world.SnapshotsOf(1)[0]);
             return file?.Length ?? 0;
         }
     });

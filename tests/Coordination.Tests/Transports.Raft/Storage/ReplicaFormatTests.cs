@@ -1,12 +1,12 @@
-using System.Buffers;
 using Coordination.Raft.Members;
 using Coordination.Testing;
 using Coordination.Tests.Transports.Raft.Replicas;
+using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Tree;
-using Coordination.Tree.Snapshots;
 using Coordination.Work;
+using static Coordination.Tests.Tree.Snapshots.SnapshotBytes;
 
 namespace Coordination.Tests.Transports.Raft.Storage;
 
@@ -30,15 +30,17 @@ public sealed class ReplicaFormatTests
     {
         var stored = new StoredReplica(level, hasWholeBase);
         SimulatedDisk disk = GoldenDisk.Read(GoldenOf(level, hasWholeBase));
+        Assert.NotEmpty(disk.SnapshotNames());
         if (!hasSnapshot)
-            disk.Delete(Assert.Single(disk.SnapshotNames()));
+            Array.ForEach(disk.SnapshotNames(), disk.Delete);
         var machine = new ReplicaUnderTest(simulation) { Disk = disk, EntriesPerDigest = 1 };
 
         await using RunningReplica replica = machine.Start(new NoPeers(), MemberWorld.Peers(1, 2, 4));
         await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
 
         Assert.Null(replica.Ensemble.Failure);
-        ZnodeTree tree = Read(replica.Ensemble.Capture());
+        Assert.DoesNotContain(machine.Log.Lines, line => line.Id == EventIds.SnapshotLeftOut);
+        ZnodeTree tree = Read(Write(replica.Ensemble.Capture()));
         Assert.Equal(stored.Tree.Sessions, tree.Sessions);
         Assert.Equal((stored.Tree.LastZxid, stored.Tree.Digest), (tree.LastZxid, tree.Digest));
         Assert.Equal(stored.Members.Members, replica.Members!.Members); // Not null: it belongs to a cluster.
@@ -51,19 +53,4 @@ public sealed class ReplicaFormatTests
 
     private static string GoldenOf(byte level, bool hasWholeBase) =>
         $"replica-{level}{(hasWholeBase ? "-base" : "")}.txt";
-
-    private static ZnodeTree Read(TreeImage image)
-    {
-        var written = new ArrayBufferWriter<byte>();
-        var writer = new SnapshotWriter(image);
-        while (writer.TryWriteChunk(written))
-        {
-            // There is more.
-        }
-
-        var reader = new SnapshotReader();
-        reader.TryRead(written.WrittenSpan);
-        Assert.True(reader.TryFinish(out ZnodeTree? tree, out _));
-        return tree;
-    }
 }

@@ -50,6 +50,17 @@ public sealed class SpareFilesTests : IDisposable
     }
 
     [Fact]
+    public void A_snapshot_beside_bases_leaves_its_place_to_the_next_old_base()
+    {
+        Put("snap/old.base");
+
+        _storage.DeleteWithoutWaiting([Put("snap/old.snap")]);
+        _storage.DeleteWithoutWaiting(["snap/old.base"]);
+
+        Assert.Equal(_keeps ? ["old.base.spare"] : [], _storage.List("snap"));
+    }
+
+    [Fact]
     public void A_disk_with_little_room_keeps_none()
     {
         StorageThatNeeds(leastFreeBytes: 1L << 60).DeleteWithoutWaiting([Put("log/old")]);
@@ -157,7 +168,7 @@ public sealed class SpareFilesTests : IDisposable
             Assert.Equal("new"u8.ToArray(), ContentOf(writer.File));
         writer.Commit();
 
-        using IStorageFile file = files.Open(position)!;
+        using IReadableFile file = files.Open(position)!;
         Assert.Equal("new"u8.ToArray(), ContentOf(file));
     }
 
@@ -186,7 +197,7 @@ public sealed class SpareFilesTests : IDisposable
         Assert.Equal(_keeps, Directory.GetFiles(_storage.Locate("log"), "*.spare").Length > 0);
     }
 
-    private static byte[] ContentOf(IStorageFile file)
+    private static byte[] ContentOf(IReadableFile file)
     {
         byte[] content = new byte[file.Length];
         file.Read(0, content);

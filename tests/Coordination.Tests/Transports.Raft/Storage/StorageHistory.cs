@@ -89,7 +89,7 @@ internal sealed class StorageHistory
             StorageWorld.Describe(part));
     }
 
-    private static string? FindFault(LogPosition position, IStorageFile file)
+    private static string? FindFault(LogPosition position, IReadableFile file)
     {
         byte[] expected = Content(position);
         byte[] found = new byte[file.Length];

@@ -11,6 +11,7 @@ using Coordination.Tree;
 using Coordination.Tree.Commands;
 using Coordination.Tree.Security;
 using Coordination.Tree.Sessions;
+using Coordination.Tree.Snapshots;
 
 namespace Coordination.Tests.Transports.Raft.Storage;
 
@@ -60,8 +61,10 @@ internal sealed class StoredReplica
         if (level > FeatureLevels.First)
             Change(Members.To([.. Members.Members], (_origin with { Level = level }).ToBytes()));
         Change(Members.To([.. Members.Members, NewMember(4) with { Roles = MemberRoles.Joining }]));
-        Write(log);
-        TakeSnapshot(directory, log);
+        if (level >= FeatureLevels.LinkedSnapshots)
+            TakeLinkedSnapshots(directory, log);
+        else
+            TakeSnapshot(directory, log);
 
         AddDeletions();
         AddQuotas();
@@ -182,11 +185,35 @@ internal sealed class StoredReplica
 
     private void TakeSnapshot(DataDirectory directory, WriteAheadLog log)
     {
+        Write(log);
         var position = new LogPosition(_last, Term);
         using SnapshotFileWriter file = directory.Snapshots.Create(position);
-        file.Write(SnapshotHeader.For(position, Members, directory.Identity.ClusterId).ToBytes());
+        file.Write(FeatureLevels.HeaderFor(position, Members, directory.Identity.ClusterId).ToBytes());
         file.TryWrite(Tree.Capture());
         file.Commit();
         log.SnapshotAt(position);
+    }
+
+    /// <summary>The first has only a base. The second has changes of every kind, and the other copy.</summary>
+    private void TakeLinkedSnapshots(DataDirectory directory, WriteAheadLog log)
+    {
+        var keeper = new BaseKeeper();
+        keeper.KeepUntil(long.MaxValue);
+        var writer = new LinkedSnapshotWriter(directory.Snapshots, keeper, static () => false);
+        Take();
+        SessionId session = Open(replica: 2, remembersAnswers: true);
+        Apply(new DeleteRequest("/b", Version: -1), session, xid: 1);
+        Apply(NewZnode("/nëw", mode: CreateMode.Ephemeral) with { Acl = Restricted }, session, xid: 2);
+        Apply(new SetDataRequest("/a", NoData.Value, Version: -1));
+        Take();
+        log.SnapshotAt(log.Last); // Only now, so that the whole log stays.
+
+        void Take()
+        {
+            Write(log);
+            TreeImage image = Tree.Capture();
+            SnapshotHeader header = FeatureLevels.HeaderFor(log.Last, Members, directory.Identity.ClusterId);
+            Assert.True(writer.TryWrite(new BaseTree(header, image), mostChangedBytes: long.MaxValue));
+        }
     }
 }

@@ -4,6 +4,7 @@ using Coordination.Tree;
 using Coordination.Tree.Commands;
 using Coordination.Tree.Snapshots;
 using Coordination.Tree.Znodes;
+using static Coordination.Tests.Tree.Snapshots.SnapshotBytes;
 
 namespace Coordination.Tests.Tree.Snapshots;
 
@@ -309,39 +310,8 @@ public sealed class SnapshotTests
         return tree;
     }
 
-    private static object FiguresOf(ZnodeTree tree) => (
-        (tree.Digest, tree.LastZxid, tree.LastTimeMs, tree.Settings),
-        (tree.ZnodeCount, tree.EphemeralCount, tree.ContentBytes, tree.SessionCount));
-
-    private static byte[] Write(TreeImage image)
-    {
-        var written = new ArrayBufferWriter<byte>();
-        var writer = new SnapshotWriter(image);
-        while (writer.TryWriteChunk(written))
-        {
-        }
-
-        return written.WrittenSpan.ToArray();
-    }
-
-    private static ZnodeTree Read(byte[] written, int pieceBytes = 4096)
-    {
-        var reader = new SnapshotReader();
-        foreach (byte[] piece in written.Chunk(pieceBytes))
-            Assert.True(reader.TryRead(piece), reader.Fault?.Reason);
-        Assert.True(reader.TryFinish(out ZnodeTree? tree, out SnapshotFault? fault), fault?.Reason);
-        return tree;
-    }
-
     // As late as can be: when the result is wanted.
     private static Func<string?> Late(Func<string?> work) => work;
-
-    private static byte[] Chunk(byte[] payload) =>
-    [
-        .. BitConverter.GetBytes(payload.Length),
-        .. BitConverter.GetBytes(SnapshotFormat.Crc32C(payload)),
-        .. payload,
-    ];
 
     /// <summary>A snapshot that is being written, and what it must become.</summary>
     private sealed class Moment

@@ -2,15 +2,14 @@ using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
 using Coordination.Raft;
 using Coordination.Raft.Members;
-using Coordination.Transports.Raft.Storage;
 
-namespace Coordination.Transports.Raft.Replicas;
+namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>
 /// The header of a snapshot file, which precedes the tree; little-endian:
 /// <code>magic u64 | version u32 | crc32c u32 of the rest | length u32 | index i64 | term i64 | cluster 16 |
-/// members</code>
-/// The length is that of the last two. Version 1 has no cluster.
+/// link | members</code>
+/// The length is that of the last three. Only version 3 has a <see cref="BaseLink"/>. Version 1 has no cluster.
 /// Every later format keeps the first 20 bytes and the extent of the checksum, and adds its version minus 1 to the
 /// checksum. So a damaged version is not taken for a later format.
 /// </summary>
@@ -19,7 +18,7 @@ namespace Coordination.Transports.Raft.Replicas;
 internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
 {
     private const ulong Magic = 0x50414e53_524f4f43; // "COORSNAP"
-    private const uint Version = 2;
+    private const uint Version = 3;
     private const int ClusterBytes = 16;
     private const int ChecksumAt = 12;
     private const int CheckedAt = 16;
@@ -29,16 +28,14 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
     /// <summary>The cluster that has written the snapshot; empty for version 1.</summary>
     public Guid Cluster { get; init; }
 
-    /// <summary>Creates a header in the newest format that all of its members can read.</summary>
-    public static SnapshotHeader For(LogPosition position, Membership members, Guid cluster) => new(position, members)
-    {
-        Cluster = FeatureLevels.LevelOf(members) >= FeatureLevels.NamedSnapshots ? cluster : default,
-    };
+    /// <summary>The file with the rest of the snapshot; null if this one has all of it.</summary>
+    public BaseLink? Link { get; init; }
 
     public byte[] ToBytes()
     {
-        (uint version, byte[] cluster) = Cluster == default ? (1, []) : (Version, Cluster.ToByteArray());
-        byte[] rest = [.. cluster, .. MembershipCodec.Encode(Members)];
+        uint version = Link is not null ? 3u : Cluster != default ? 2u : 1u;
+        byte[] cluster = version == 1 ? [] : Cluster.ToByteArray();
+        byte[] rest = [.. cluster, .. Link?.ToBytes() ?? [], .. MembershipCodec.Encode(Members)];
         byte[] bytes = new byte[RestAt + rest.Length];
         Span<byte> span = bytes;
         BinaryPrimitives.WriteUInt64LittleEndian(span, Magic);
@@ -56,7 +53,7 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
     /// <param name="header">The header.</param>
     /// <param name="length">The length of the header, in bytes.</param>
     /// <exception cref="StorageException">A later version wrote the snapshot.</exception>
-    public static bool TryRead(IStorageFile file, [NotNullWhen(true)] out SnapshotHeader? header, out int length)
+    public static bool TryRead(IReadableFile file, [NotNullWhen(true)] out SnapshotHeader? header, out int length)
     {
         header = null;
         length = 0;
@@ -78,11 +75,12 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
         }
 
         int cluster = version == 1 ? 0 : ClusterBytes;
-        if (rest < cluster)
+        int link = version == 3 ? BaseLink.Size : 0;
+        if (rest < cluster + link)
             return false;
 
         // The checksum is right, so this is no damage.
-        if (!MembershipCodec.TryDecode(whole.AsSpan(RestAt + cluster), out Membership? membership))
+        if (!MembershipCodec.TryDecode(whole.AsSpan(RestAt + cluster + link), out Membership? membership))
             throw new StorageException(StorageFault.TooNew, "A snapshot has members in an unknown format.");
         length = whole.Length;
         var position = new LogPosition(
@@ -91,6 +89,7 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
         header = new SnapshotHeader(position, membership)
         {
             Cluster = cluster == 0 ? default : new Guid(whole.AsSpan(RestAt, cluster)),
+            Link = link == 0 ? null : BaseLink.Read(whole.AsSpan(RestAt + cluster)),
         };
         return true;
     }

@@ -1,0 +1,18 @@
+using System.Globalization;
+using Coordination.Raft;
+
+namespace Coordination.Transports.Raft.Storage;
+
+/// <summary>A position of the log as a part of a file's name: the index and the term, both hexadecimal.</summary>
+internal static class PositionName
+{
+    public static string Of(LogPosition position) => $"{position.Index:x16}-{position.Term:x8}";
+
+    /// <summary>Returns null if the text is no position.</summary>
+    public static LogPosition? Parse(string text) =>
+        text.Split('-') is [var index, var term]
+        && long.TryParse(index, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out long indexValue)
+        && long.TryParse(term, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out long termValue)
+            ? new LogPosition(indexValue, termValue)
+            : null;
+}

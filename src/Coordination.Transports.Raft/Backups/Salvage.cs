@@ -101,7 +101,8 @@ internal static class Salvage
         catch (StorageException error) when (error.Fault == StorageFault.Damaged)
         {
             throw new StorageException(error.Fault,
-                $"{error.Message} It has writes that the log lacks. Copy it again, or move it away to accept the loss.",
+                $"{error.Message} It has writes that the log lacks. "
+                + "Copy it again, or move the .snap file away to accept the loss.",
                 error);
         }
     }

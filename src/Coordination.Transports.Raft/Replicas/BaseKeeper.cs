@@ -6,7 +6,7 @@ namespace Coordination.Transports.Raft.Replicas;
 /// Keeps the tree of the newest base in memory, so that the next snapshot can find its changes. That keeps the old
 /// record of every changed znode alive too. So the tree is dropped as soon as there are too many of them.
 /// </summary>
-/// <remarks>The applier's thread calls the methods, and the taker's thread uses <see cref="Tree"/>.</remarks>
+/// <remarks>The applier's thread sets and checks the limit. The taker's thread brings and uses the tree.</remarks>
 internal sealed class BaseKeeper
 {
     private readonly Lock _gate = new();
@@ -16,16 +16,18 @@ internal sealed class BaseKeeper
     /// <summary>Whether there may be a tree, now or after the present snapshot.</summary>
     public bool IsKeeping => _mostOutlivedBytes is not null;
 
-    /// <summary>The tree; null if there is none. Setting it has no effect unless <see cref="IsKeeping"/>.</summary>
-    public BaseTree? Tree
+    /// <summary>The tree; null if there is none.</summary>
+    public BaseTree? Tree => Volatile.Read(ref _tree);
+
+    /// <summary>Keeps a tree, unless the limit was passed while it was written.</summary>
+    public void Offer(BaseTree tree)
     {
-        get => Volatile.Read(ref _tree);
-        set
-        {
-            lock (_gate)
-                _tree = IsKeeping ? value : null;
-        }
+        lock (_gate)
+            _tree = IsKeeping ? tree : null;
     }
+
+    /// <summary>Gives the present tree up. Another one may be offered.</summary>
+    public void Forget() => Volatile.Write(ref _tree, null);
 
     /// <summary>Allows a tree until <see cref="CapturedRecords.OutlivedBytes"/> is above a limit.</summary>
     public void KeepUntil(long outlivedBytes)
@@ -43,6 +45,7 @@ internal sealed class BaseKeeper
         return isPassed;
     }
 
+    /// <summary>Gives the present tree up, and takes no other before the next <see cref="KeepUntil"/>.</summary>
     public void Drop()
     {
         lock (_gate)

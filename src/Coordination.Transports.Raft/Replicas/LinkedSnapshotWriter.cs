@@ -22,62 +22,69 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
     /// </summary>
     public static readonly TimeSpan LongestLife = TimeSpan.FromHours(1);
 
-    // The copies of the newest base that this process has written or checked.
-    private readonly HashSet<BaseName> _sound = [];
+    // The copies of the newest base that this process has written or checked, each with the faults that were known.
+    private readonly Dictionary<BaseName, int> _sound = [];
 
     /// <summary>Writes a snapshot. Returns false if it was cancelled.</summary>
     /// <param name="present">The tree of the snapshot.</param>
     /// <param name="mostChangedBytes">See <see cref="TreeChanges.Find"/>.</param>
     public bool TryWrite(BaseTree present, long mostChangedBytes)
     {
+        Plan plan = PlanChanges(present, mostChangedBytes) ?? PlanNewBase(present);
+        bool isWritten = false;
+        files.Bases.DeleteUnlinked(); // An earlier attempt may have left one, and its room may be needed.
+        files.Bases.Hold(plan.Name);
         try
         {
-            if (TryWriteChanges(present, mostChangedBytes) is { } isWritten)
-                return isWritten;
-            keeper.Tree = null;
-            _sound.Clear();
-            files.Bases.Held = present.Header.Position.Index;
-            if (!TryWrite(present.Header, new BaseName(present.Header.Position, Copy: 0), present, changes: null))
-                return false;
-            keeper.Tree = present;
-            return true;
+            isWritten = (IsStored(plan) || TryWriteBase(plan)) && TryWriteLink(present.Header, plan);
         }
         finally
         {
-            files.Bases.Held = 0;
+            files.Bases.Hold(null);
+            if (!isWritten)
+                FreeRoom();
         }
+
+        if (isWritten && plan.Changes is null)
+            keeper.Offer(present);
+        return isWritten;
     }
 
-    // Returns null if a new base is needed. Not inlined: its frame must not keep the old tree alive after that.
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private bool? TryWriteChanges(BaseTree present, long mostChangedBytes)
+    [MethodImpl(MethodImplOptions.NoInlining)] // Its locals must not keep the old tree while a new one is written.
+    private Plan? PlanChanges(BaseTree present, long mostChangedBytes)
     {
         if (keeper.Tree is not { } known || present.Image.TimeMs - known.Image.TimeMs > LongestLife.TotalMilliseconds)
             return null;
-        files.Bases.Held = known.Header.Position.Index;
-        IReadOnlyList<LogPosition> snapshots = files.List();
-        LogPosition last = snapshots.FirstOrDefault(snapshot => snapshot.Index < present.Header.Position.Index);
-        if (files.BaseOf(last) is not { } used || used.Position != known.Header.Position
-            || TreeChanges.Find(known.Image, present.Image, mostChangedBytes) is not { } changes)
-            return null;
-
-        // A copy without a snapshot may be the damaged one.
-        BaseName name = used.OtherCopy;
-        bool isStored = snapshots.Any(snapshot => files.BaseOf(snapshot) == name) && IsSound(name, known.Header);
-        return TryWrite(present.Header, name, isStored ? null : known, changes);
+        LogPosition last = files.List().FirstOrDefault(snapshot => snapshot.Index < present.Header.Position.Index);
+        return files.BaseOf(last) is { } used && used.Position == known.Header.Position
+            && TreeChanges.Find(known.Image, present.Image, mostChangedBytes) is { } changes
+                ? new Plan(used.OtherCopy, known, changes)
+                : null;
     }
 
-    private bool IsSound(BaseName name, SnapshotHeader expected)
+    private Plan PlanNewBase(BaseTree present)
     {
-        if (files.Bases.TryReadHeader(name.Path) is not { } header
-            || (header.Position, header.Cluster) != (expected.Position, expected.Cluster))
+        keeper.Forget();
+        _sound.Clear();
+        return new Plan(new BaseName(present.Header.Position, Copy: 0), present, Changes: null);
+    }
+
+    // A copy without a snapshot may be one whose name is not durable.
+    private bool IsStored(Plan plan)
+    {
+        if (plan.Changes is null || !files.List().Any(snapshot => files.BaseOf(snapshot) == plan.Name))
             return false;
         try
         {
-            using IReadableFile? file = _sound.Contains(name) ? null : files.Bases.Open(name);
-            if (file is not null && SnapshotCheck.FindFault(file, isOver) is null)
-                _sound.Add(name);
-            return _sound.Contains(name);
+            int faults = files.Faults;
+            using IReadableFile? file = files.Bases.Open(plan.Name);
+            if (file is null || !SnapshotHeader.TryRead(file, out SnapshotHeader? header, out _)
+                || (header.Position, header.Cluster) != (plan.Tree.Header.Position, plan.Tree.Header.Cluster))
+                return false;
+            if (_sound.GetValueOrDefault(plan.Name, -1) != faults && SnapshotCheck.FindFault(file, isOver) is not null)
+                return false;
+            _sound[plan.Name] = faults;
+            return true;
         }
         catch (StorageException error) when (error.Fault == StorageFault.Failed && !error.LacksHandles)
         {
@@ -85,46 +92,47 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
         }
     }
 
-    private bool TryWrite(SnapshotHeader header, BaseName name, BaseTree? unstored, TreeChanges? changes)
+    private bool TryWriteBase(Plan plan)
     {
-        if (unstored is not null && !TryWriteBase(name, unstored))
-            return false;
-        bool isCommitted = false;
-        try
-        {
-            isCommitted = TryWriteLink(header, name, changes);
-        }
-        finally
-        {
-            if (!isCommitted && unstored is not null)
-                files.Bases.Abandon(name);
-        }
-
-        return isCommitted;
-    }
-
-    private bool TryWriteBase(BaseName name, BaseTree tree)
-    {
-        using SnapshotFileWriter file = files.Bases.Create(name);
-        file.Write(tree.Header.ToBytes());
-        if (!file.TryWrite(tree.Image, isOver))
+        int faults = files.Faults;
+        using SnapshotFileWriter file = files.Bases.Create(plan.Name);
+        file.Write(plan.Tree.Header.ToBytes());
+        if (!file.TryWrite(plan.Tree.Image, isOver))
             return false;
         file.Commit();
-        _sound.Add(name);
+        _sound[plan.Name] = faults;
         return true;
     }
 
-    private bool TryWriteLink(SnapshotHeader header, BaseName name, TreeChanges? changes)
+    private bool TryWriteLink(SnapshotHeader header, Plan plan)
     {
         using SnapshotFileWriter file = files.Create(header.Position, isLinked: true);
         file.Write(HeaderFor(changesBytes: 0));
         long start = file.Length;
-        if (changes is not null && !file.TryWrite(changes, isOver))
+        if (plan.Changes is { } changes && !file.TryWrite(changes, isOver))
             return false;
         file.File.Write(0, HeaderFor(file.Length - start));
         file.Commit();
         return true;
 
-        byte[] HeaderFor(long changesBytes) => (header with { Link = new BaseLink(name, changesBytes) }).ToBytes();
+        byte[] HeaderFor(long changesBytes) =>
+            (header with { Link = new BaseLink(plan.Name, changesBytes) }).ToBytes();
     }
+
+    private void FreeRoom()
+    {
+        try
+        {
+            files.Bases.DeleteUnlinked();
+        }
+        catch (StorageException)
+        {
+            // This would hide the error that has ended the writing. The next attempt deletes the file.
+        }
+    }
+
+    /// <param name="Name">The base that the snapshot links to.</param>
+    /// <param name="Tree">Its content.</param>
+    /// <param name="Changes">The changes since then; null for a new base.</param>
+    private sealed record Plan(BaseName Name, BaseTree Tree, TreeChanges? Changes);
 }

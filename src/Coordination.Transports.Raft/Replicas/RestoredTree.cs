@@ -151,7 +151,7 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
         if (start is not null && mostChangedBytes is { } most && reader.Base is { } image)
         {
             restored.Bases.KeepUntil(tree.Captured.OutlivedBytes + most);
-            restored.Bases.Tree = new BaseTree(start, image);
+            restored.Bases.Offer(new BaseTree(start, image));
         }
 
         return restored;

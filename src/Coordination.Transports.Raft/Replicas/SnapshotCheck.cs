@@ -12,7 +12,7 @@ internal static class SnapshotCheck
 
     /// <param name="fault">A sentence with the file and its fault.</param>
     public static void Refuse(string fault) =>
-        throw new StorageException(StorageFault.Damaged, $"{fault} Move this file away to do without it.");
+        throw new StorageException(StorageFault.Damaged, $"{fault} Move the .snap file away to do without it.");
 
     /// <summary>Checks the checksums and the ends of the snapshots that a start does not load.</summary>
     public static void RequireOlderWhole(SnapshotFiles files)

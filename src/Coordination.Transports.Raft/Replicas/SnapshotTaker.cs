@@ -103,7 +103,7 @@ internal sealed partial class SnapshotTaker(
                 if (shortage == SnapshotShortage.Room)
                     Volatile.Write(ref _tooFewBytes, MeasureTooFewBytes(due.Bytes));
                 if (shortage == SnapshotShortage.Memory)
-                    bases.Tree = null;
+                    bases.Forget();
                 (_missed, _shortage) = ((HasMissed ? _missed : 0) + due.Growth, shortage);
                 if (_missed >= MostMissed)
                     throw;

@@ -152,19 +152,13 @@ internal sealed class Snapshots(
         LogPosition end = PlantedBugs.IsOn(PlantedBugs.SnapshotSaysLess)
             ? Applied with { Index = Applied.Index - 1 } : Applied;
         SnapshotHeader header = FeatureLevels.HeaderFor(end, _members, files.Cluster);
-        parts.Taker.Take(new DueSnapshot(header, ensemble.Capture(), EstimatedBytes, growth, AllowBase()));
-    }
-
-    // Returns the largest size of the changes since a base; null if the snapshot is to have no base.
-    private long? AllowBase()
-    {
-        bool isKnown = FeatureLevels.LevelOf(_members) >= FeatureLevels.LinkedSnapshots;
-        long? most = isKnown ? policy.MostChangedBytes(EstimatedBytes) : null;
-        if (most is { } bytes)
+        bool mayLink = FeatureLevels.LevelOf(_members) >= FeatureLevels.LinkedSnapshots;
+        long? mostChangedBytes = mayLink ? policy.MostChangedBytes(EstimatedBytes) : null;
+        if (mostChangedBytes is { } bytes)
             _bases.KeepUntil(ensemble.OutlivedBytes + bytes);
         else
             _bases.Drop();
-        return most;
+        parts.Taker.Take(new DueSnapshot(header, ensemble.Capture(), EstimatedBytes, growth, mostChangedBytes));
     }
 
     private static double Draw(Random random) => 0.75 + random.NextDouble() / 2;

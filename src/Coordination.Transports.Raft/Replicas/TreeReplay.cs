@@ -45,7 +45,7 @@ internal sealed class TreeReplay(RestoredTree restored)
             rest = rest[count..];
         }
 
-        // That is the only image so far. Without it, sets need no new records.
+        // The base is the only image of a tree that no ensemble has yet. Without it, sets need no new records.
         if (restored.Bases.DropIfPassed(restored.Tree.Captured.OutlivedBytes))
             restored.Tree.Captured.ForgetImages();
         if (!entries.IsEmpty)

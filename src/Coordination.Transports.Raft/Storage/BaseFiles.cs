@@ -4,20 +4,19 @@ namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>
 /// The bases on the disk. One gets its name when it is durable, before any snapshot links to it. It is deleted after
-/// the last of those snapshots.
+/// the last of those snapshots. Any thread may call the methods.
 /// </summary>
 internal sealed class BaseFiles(IStorage storage)
 {
-    private long _held;
+    // Held from the search for bases without a link until they are gone.
+    private readonly Lock _gate = new();
+    private BaseName? _held;
 
-    /// <summary>
-    /// The index of the bases that an unfinished snapshot may link to; 0 for none. Set it before you look for a link to
-    /// them: if there is one then, they stay. Any thread may use it.
-    /// </summary>
-    public long Held
+    /// <summary>Keeps a base until the next call, as an unfinished snapshot is to link to it; null for none.</summary>
+    public void Hold(BaseName? name)
     {
-        get => Interlocked.Read(ref _held);
-        set => Interlocked.Exchange(ref _held, value);
+        lock (_gate)
+            _held = name;
     }
 
     /// <summary>Begins a base. It exists when it is committed.</summary>
@@ -27,77 +26,61 @@ internal sealed class BaseFiles(IStorage storage)
     /// <summary>Opens a base. Returns null if it does not exist.</summary>
     public IReadableFile? Open(BaseName name) => storage.Open(name.Path);
 
-    /// <summary>Deletes a base after a failure, unless a snapshot links to it. Its room may be needed.</summary>
-    public void Abandon(BaseName name)
+    /// <summary>Deletes the bases that no snapshot needs. Returns when their room is free.</summary>
+    public void DeleteUnlinked()
     {
-        try
-        {
-            if (FindLinked(storage.List(SnapshotFiles.Directory))?.Contains(name) == false)
-                storage.Delete(name.Path);
-        }
-        catch (StorageException)
-        {
-            // This would hide the error that has ended the writing. A later snapshot deletes the file.
-        }
+        lock (_gate)
+            FindUnlinked(storage.List(SnapshotFiles.Directory)).ForEach(name => storage.Delete(name.Path));
     }
 
-    /// <summary>
-    /// Returns the files of the bases that are older than the oldest kept snapshot, and that no snapshot needs even
-    /// after a power cut.
-    /// </summary>
+    /// <summary>Deletes the bases that no snapshot needs, if they are older than the oldest kept snapshot.</summary>
     /// <remarks>
-    /// Both copies of a tree stay if one is needed, as the next snapshot takes the other. All stay if that snapshot is
-    /// missing: they may be the last data of a directory that was copied in part.
+    /// A start calls this before it knows whether it has a tree. So all bases stay if the file of that snapshot is
+    /// missing. They may be the last data of a directory that was copied in part.
     /// </remarks>
-    public List<string> FindUnneeded(LogPosition oldest)
+    /// <param name="oldest">The position of the oldest kept snapshot.</param>
+    /// <param name="delete">Deletes files by their names.</param>
+    public void DeleteUnlinkedBefore(LogPosition oldest, Action<List<string>> delete)
     {
-        long held = Held; // First: when it ends, the snapshot is in the list.
-        IReadOnlyList<string> files = storage.List(SnapshotFiles.Directory);
-        BaseName[] old =
-        [
-            .. files.Select(BaseName.Parse).OfType<BaseName>()
-                .Where(name => name.Position.Index < oldest.Index && name.Position.Index != held),
-        ];
-        if (old.Length == 0 || !files.Any(file => SnapshotFiles.Parse(file) == oldest)
-            || FindLinked(files) is not { } linked)
-            return [];
-        List<string> unneeded =
-            [.. old.Except(linked).Except(linked.Select(name => name.OtherCopy)).Select(name => name.Path)];
-        if (unneeded.Count > 0)
-            storage.SyncDirectory(SnapshotFiles.Directory);
-        return unneeded;
-    }
-
-    /// <summary>Returns the header of a file in the directory; null if it is missing, damaged or unreadable.</summary>
-    public SnapshotHeader? TryReadHeader(string name)
-    {
-        try
+        lock (_gate)
         {
-            using IStorageFile? file = storage.Open(name);
-            return file is not null && SnapshotHeader.TryRead(file, out SnapshotHeader? header, out _) ? header : null;
-        }
-        catch (StorageException error) when (!error.LacksHandles)
-        {
-            return null;
+            IReadOnlyList<string> files = storage.List(SnapshotFiles.Directory);
+            if (!files.Any(file => SnapshotFiles.Parse(file) == oldest))
+                return;
+            List<string> old =
+                [.. from name in FindUnlinked(files) where name.Position.Index < oldest.Index select name.Path];
+            if (old.Count > 0)
+                delete(old);
         }
     }
 
-    // Returns null if a snapshot does not tell its base. One that was set aside keeps its base for analysis.
-    private List<BaseName>? FindLinked(IReadOnlyList<string> files)
+    /// <summary>Gives a base another name, unless it is missing or a snapshot needs it.</summary>
+    public void RenameIfUnlinked(BaseName name, string to)
     {
-        List<BaseName> linked = [];
+        lock (_gate)
+        {
+            if (FindUnlinked(storage.List(SnapshotFiles.Directory)).Contains(name))
+                storage.Rename(name.Path, to);
+        }
+    }
+
+    // If a snapshot's header cannot be read, it may need any base.
+    private List<BaseName> FindUnlinked(IReadOnlyList<string> files)
+    {
+        List<BaseName> unlinked = [.. files.Select(BaseName.Parse).OfType<BaseName>().Where(name => name != _held)];
         foreach (string file in files)
         {
-            bool isSnapshot = SnapshotFiles.Parse(file) is not null;
-            if (!isSnapshot && !file.EndsWith(SnapshotFiles.DamagedExtension, StringComparison.Ordinal))
+            if (unlinked.Count == 0 || SnapshotFiles.Parse(file) is null)
                 continue;
-            SnapshotHeader? header = TryReadHeader($"{SnapshotFiles.Directory}/{file}");
-            if (header is null && isSnapshot)
-                return null;
-            if (header?.Link is { } link)
-                linked.Add(link.Base);
+            if (SnapshotHeader.Find(storage, $"{SnapshotFiles.Directory}/{file}") is not { } header)
+                return [];
+            if (header.Link is { } link)
+                unlinked.Remove(link.Base);
         }
 
-        return linked;
+        // Otherwise a power cut could bring a snapshot back without its base.
+        if (unlinked.Count > 0)
+            storage.SyncDirectory(SnapshotFiles.Directory);
+        return unlinked;
     }
 }

@@ -13,10 +13,12 @@ internal sealed class SnapshotFiles(IStorage storage)
     public const string Directory = "snap";
     public const string Extension = ".snap";
     public const string UnfinishedExtension = ".tmp";
-    public const string DamagedExtension = ".damaged";
+
+    private const string DamagedExtension = ".damaged";
 
     // The snapshots that were found damaged or could not be read.
     private readonly ConcurrentDictionary<LogPosition, bool> _passedOver = [];
+    private int _faults;
 
     /// <summary>Tries to load a snapshot. Returns its fault; null if it has none.</summary>
     public delegate string? Loader(LogPosition position, IReadableFile file);
@@ -25,6 +27,9 @@ internal sealed class SnapshotFiles(IStorage storage)
     public Guid Cluster { get; set; }
 
     public BaseFiles Bases { get; } = new(storage);
+
+    /// <summary>A number that changes whenever a snapshot is passed over or set aside.</summary>
+    public int Faults => Volatile.Read(ref _faults);
 
     /// <inheritdoc cref="IStorage.FreeBytes" />
     public long FreeBytes => storage.FreeBytes;
@@ -57,7 +62,7 @@ internal sealed class SnapshotFiles(IStorage storage)
         : null;
 
     /// <summary>Returns the base of a snapshot; null if it has none, or if its header cannot be used.</summary>
-    public BaseName? BaseOf(LogPosition position) => Bases.TryReadHeader(NameOf(position))?.Link?.Base;
+    public BaseName? BaseOf(LogPosition position) => SnapshotHeader.Find(storage, NameOf(position))?.Link?.Base;
 
     /// <summary>
     /// Loads the newest valid snapshot that the log continues, and returns its position. Returns 0 if there is none and
@@ -109,12 +114,16 @@ internal sealed class SnapshotFiles(IStorage storage)
     /// Removes a snapshot from the list until this process ends or writes it again. The file stays, because a disk that
     /// cannot be read for a moment may still have good data.
     /// </summary>
-    public void PassOver(LogPosition position) => _passedOver[position] = true;
+    public void PassOver(LogPosition position)
+    {
+        _passedOver[position] = true;
+        Interlocked.Increment(ref _faults);
+    }
 
     /// <summary>
     /// Removes a damaged snapshot from the list. If there is an older one, the damaged file is renamed and kept for
-    /// analysis, because it may only have been read wrongly. Files that were renamed earlier are then deleted if a
-    /// newer snapshot exists.
+    /// analysis, because it may only have been read wrongly. So is its base, unless another snapshot needs it. Files
+    /// that were renamed earlier are then deleted if a newer snapshot exists.
     /// </summary>
     public void SetAside(LogPosition position)
     {
@@ -125,11 +134,14 @@ internal sealed class SnapshotFiles(IStorage storage)
         foreach (string file in storage.List(Directory))
         {
             if (file.EndsWith(DamagedExtension, StringComparison.Ordinal)
-                && Parse(file[..^DamagedExtension.Length])?.Index < others[0].Index)
+                && PositionName.Parse(file[..file.IndexOf('.', StringComparison.Ordinal)])?.Index < others[0].Index)
                 storage.Delete($"{Directory}/{file}");
         }
 
+        BaseName? linked = BaseOf(position);
         storage.Rename(NameOf(position), NameOf(position) + DamagedExtension);
+        if (linked is { } name)
+            Bases.RenameIfUnlinked(name, Path.ChangeExtension(NameOf(position), BaseName.Extension + DamagedExtension));
         storage.SyncDirectory(Directory);
     }
 

@@ -288,8 +288,15 @@ internal sealed class WriteAheadLog : IDisposable
             return false; // The next snapshot finds these files again.
         _segments.RemoveRange(0, first);
         Delete(unneeded);
-        if (TryList(() => _directory.Snapshots.Bases.FindUnneeded(_state.OlderSnapshot)) is [_, ..] bases)
-            Delete(bases);
+        try
+        {
+            _directory.Snapshots.Bases.DeleteUnlinkedBefore(_state.OlderSnapshot, Delete);
+        }
+        catch (StorageException error) when (error.LacksHandles)
+        {
+            // They are deleted before the next snapshot with a base.
+        }
+
         return first > 0;
     }
 

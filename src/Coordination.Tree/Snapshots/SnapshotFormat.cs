@@ -6,7 +6,7 @@ namespace Coordination.Tree.Snapshots;
 
 /// <summary>
 /// The format of snapshots: a sequence of records, cut into chunks of at most one mebibyte. A record can continue in
-/// the next chunk. Equal trees have equal snapshots, byte for byte.
+/// the next chunk. Equal trees have equal whole snapshots, byte for byte.
 /// </summary>
 /// <remarks>
 /// <para>A chunk is the length of its payload, the CRC32C of its payload, four bytes each, and the payload.</para>

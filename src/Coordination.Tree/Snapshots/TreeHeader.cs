@@ -28,7 +28,7 @@ internal sealed record TreeHeader(
             record.Fail("the data does not begin like a snapshot");
         version = record.Number();
         if (version is < SnapshotFormat.OldestVersion or > SnapshotFormat.ChangesVersion)
-            record.Fail($"the format is version {version}, not {SnapshotFormat.Version}");
+            record.Fail($"the format is version {version}, not one from 1 to {SnapshotFormat.ChangesVersion}");
 
         var zxid = new Zxid(record.Int64());
         long timeMs = record.Int64();

@@ -16,7 +16,9 @@ namespace Coordination.Tree.Znodes;
 /// <param name="slots">The znodes. A record is live if its slot refers to it.</param>
 /// <param name="addresses">The addresses, which need the array of each segment.</param>
 /// <param name="references">All that has to follow a record when it moves.</param>
-internal sealed class RecordSegments(ZnodeSlots slots, ZnodeAddresses addresses, ZnodeReferences references)
+/// <param name="captured">Counts the old places of records that move.</param>
+internal sealed class RecordSegments(
+    ZnodeSlots slots, ZnodeAddresses addresses, ZnodeReferences references, CapturedRecords captured)
 {
     /// <summary>A longer record has an array of its own, so that a read need not copy its data.</summary>
     public const int LongestRecord = 512;
@@ -142,8 +144,10 @@ internal sealed class RecordSegments(ZnodeSlots slots, ZnodeAddresses addresses,
     private void MoveIfLive(Znode record)
     {
         Znode current = slots[record.Slot];
-        if (!current.IsNone && current.HasRecordOf(record))
-            references.Replace(record.Slot, current, current.CopyTo(Reserve(current.RecordBytes)));
+        if (current.IsNone || !current.HasRecordOf(record))
+            return;
+        captured.OnRemoved(current.Fields);
+        references.Replace(record.Slot, current, current.CopyTo(Reserve(current.RecordBytes)));
     }
 
     private void Drop(Segment segment)

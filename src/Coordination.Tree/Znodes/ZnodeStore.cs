@@ -31,7 +31,7 @@ internal sealed class ZnodeStore
         _digests = new DigestSum(_slots, acls);
         _references = new ZnodeReferences(_slots, _found);
         Addresses = new ZnodeAddresses(_slots);
-        Segments = new RecordSegments(_slots, Addresses, _references);
+        Segments = new RecordSegments(_slots, Addresses, _references, Captured);
         LookAhead = new LookAhead(_slots, Addresses, _found);
         CachedLookAhead = new CachedLookAhead(_slots, _found, LookAhead);
         Names = new ListedNames(_slots, Addresses);

@@ -141,7 +141,7 @@ internal sealed class SpareFiles(string root)
     private static bool IsUnused(string path, SafeFileHandle file) =>
         new FileInfo(path).LinkTarget is null && FileUse.IsExclusive(file, names: 1);
 
-    // Such a snapshot would take the place of the next old base.
+    // A snapshot beside bases is small. As the only spare file, it would leave no place for the next old base.
     private static bool IsSmallBesideBases(string path) =>
         path.EndsWith(SnapshotFiles.Extension, StringComparison.Ordinal)
         && Directory.EnumerateFiles(DirectoryOf(path), $"*{BaseName.Extension}").Any();

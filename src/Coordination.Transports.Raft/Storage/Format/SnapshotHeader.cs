@@ -18,7 +18,10 @@ namespace Coordination.Transports.Raft.Storage;
 internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
 {
     private const ulong Magic = 0x50414e53_524f4f43; // "COORSNAP"
-    private const uint Version = 3;
+    private const uint FirstVersion = 1;
+    private const uint ClusterVersion = 2;
+    private const uint LinkVersion = 3;
+    private const uint Version = LinkVersion;
     private const int ClusterBytes = 16;
     private const int ChecksumAt = 12;
     private const int CheckedAt = 16;
@@ -33,8 +36,8 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
 
     public byte[] ToBytes()
     {
-        uint version = Link is not null ? 3u : Cluster != default ? 2u : 1u;
-        byte[] cluster = version == 1 ? [] : Cluster.ToByteArray();
+        uint version = Link is not null ? LinkVersion : Cluster != default ? ClusterVersion : FirstVersion;
+        byte[] cluster = version == FirstVersion ? [] : Cluster.ToByteArray();
         byte[] rest = [.. cluster, .. Link?.ToBytes() ?? [], .. MembershipCodec.Encode(Members)];
         byte[] bytes = new byte[RestAt + rest.Length];
         Span<byte> span = bytes;
@@ -46,6 +49,21 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
         rest.CopyTo(span[RestAt..]);
         BinaryPrimitives.WriteUInt32LittleEndian(span[ChecksumAt..], ChecksumOf(span, version));
         return bytes;
+    }
+
+    /// <summary>Returns the header of a stored file; null if it is missing, damaged, unreadable or too new.</summary>
+    /// <exception cref="StorageException">The process has no free file handle.</exception>
+    public static SnapshotHeader? Find(IStorage storage, string name)
+    {
+        try
+        {
+            using IStorageFile? file = storage.Open(name);
+            return file is not null && TryRead(file, out SnapshotHeader? header, out _) ? header : null;
+        }
+        catch (StorageException error) when (!error.LacksHandles)
+        {
+            return null;
+        }
     }
 
     /// <summary>Reads the header of a file. Returns false if it is missing or damaged.</summary>
@@ -74,8 +92,8 @@ internal sealed record SnapshotHeader(LogPosition Position, Membership Members)
                 StorageFault.TooNew, $"A snapshot has format {version}, and this version reads up to {Version}.");
         }
 
-        int cluster = version == 1 ? 0 : ClusterBytes;
-        int link = version == 3 ? BaseLink.Size : 0;
+        int cluster = version == FirstVersion ? 0 : ClusterBytes;
+        int link = version == LinkVersion ? BaseLink.Size : 0;
         if (rest < cluster + link)
             return false;
 

@@ -104,7 +104,7 @@ public sealed class SalvageTests
         StorageException refused = Assert.Throws<StorageException>(() => Salvage.Fill(empty, survivor));
         survivor.Delete(newest);
 
-        Assert.Contains("Move this file away", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("Move the .snap file away", refused.Message, StringComparison.Ordinal);
         Assert.Equal(last.Czxid, Salvage.Fill(empty, survivor));
     });
 
@@ -134,7 +134,7 @@ public sealed class SalvageTests
         StorageException missing = Assert.Throws<StorageException>(() => Salvage.Fill(empty, survivor));
 
         Assert.Contains(".snap is damaged", damaged.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("Move this file away", damaged.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("Move the .snap file away", damaged.Message, StringComparison.Ordinal);
         Assert.Contains("holds no complete snapshot", missing.Message, StringComparison.Ordinal);
     });
 
@@ -197,7 +197,7 @@ public sealed class SalvageTests
 
         Assert.True(salvaged.Value > ofOther.Value + 100);
         StorageException refused = Assert.Throws<StorageException>(() => Salvage.Fill(empty, survivors));
-        Assert.Matches($"{name} is damaged.* move it away", refused.Message);
+        Assert.Matches($"{name} is damaged.* move the .snap file away", refused.Message);
         survivor.Delete(name);
         Assert.True(Salvage.Fill(empty, survivors) < salvaged);
     });

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Coordination.Testing;
 using Coordination.Transports.Raft.Backups;
 using Coordination.Transports.Raft.Replicas;
@@ -81,6 +82,31 @@ public sealed class LinkedSnapshotTests
         await world.CheckAsync();
     });
 
+    [Theory, InlineData(1, true), InlineData(Znodes / 6, false)]
+    public Task Replaced_data_stays_in_memory_only_while_there_is_little(int changed, bool stays) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        LinkedWorld world = await SettleAsync(simulation);
+
+        await world.RunAsync(async client =>
+        {
+            await world.PassSnapshotsAsync(client);
+            WeakReference record = await FindRecordAsync(client, "/1");
+            string[] before = world.Disk.SnapshotNames();
+            for (int i = 1; i <= changed; i++)
+                await client.SetAsync($"/{i}", new byte[DataBytes]);
+            await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+            GC.Collect();
+
+            Assert.Equal(before, world.Disk.SnapshotNames());
+            Assert.Equal(stays, record.IsAlive);
+        });
+    });
+
+    [Theory, InlineData(-1, null), InlineData(0, 2L << 20)]
+    public void A_tree_has_a_base_from_16_MiB_on(int more, long? mostChangedBytes) =>
+        Assert.Equal(mostChangedBytes, SnapshotPolicy.Production.MostChangedBytes((16 << 20) + more));
+
     [Fact]
     public Task A_salvage_reads_them() => Simulation.RunAsync(1, async simulation =>
     {
@@ -154,6 +180,13 @@ public sealed class LinkedSnapshotTests
         Assert.NotEmpty(world.DiskOf(1).BaseNames());
         await world.StopAllAsync();
     });
+
+    // Long data is not copied for a client in the same process.
+    private static async Task<WeakReference> FindRecordAsync(CoordinationClient client, ZPath path)
+    {
+        Assert.True(MemoryMarshal.TryGetArray((await client.GetAsync(path)).Data, out ArraySegment<byte> data));
+        return new WeakReference(data.Array);
+    }
 
     private static SimulatedFile[] BasesOf(LinkedWorld world) =>
         [.. world.Disk.BaseNames().Select(name => world.Disk.Files[name])];

@@ -62,7 +62,7 @@ public sealed class SnapshotCheckTests
         StorageException refused = Assert.Throws<StorageException>(() => world.Start());
         world.Disk.Delete(name);
 
-        Assert.EndsWith("Move this file away to do without it.", refused.Message, StringComparison.Ordinal);
+        Assert.EndsWith("Move the .snap file away to do without it.", refused.Message, StringComparison.Ordinal);
         Assert.Equal(znodes, await CountZnodesAsync());
 
         async Task<int> CountZnodesAsync()

@@ -97,6 +97,16 @@ public sealed class TreeChangesTests
         Assert.Equal(Write(tree.Tree.Capture()), Write(read.Capture()));
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public void They_have_the_setting_for_quotas(bool enforce)
+    {
+        var tree = new Orderer(new ZnodeTree(new TreeSettings { EnforceQuota = !enforce }));
+        TreeImage first = tree.Tree.Capture();
+        tree.Apply(new EnforceQuotaRequest(enforce));
+
+        Assert.Equal(enforce, Read([.. WriteChanges(first, tree.Tree), .. Write(first)]).Settings.EnforceQuota);
+    }
+
     [Fact]
     public void The_limit_counts_the_larger_record_and_the_path()
     {
@@ -203,6 +213,18 @@ public sealed class TreeChangesTests
         tree.Delete("/a/new");
 
         Assert.Equal(3 * RecordBytes, tree.Tree.Captured.OutlivedBytes);
+    }
+
+    [Fact]
+    public void A_record_that_moves_to_another_segment_counts_too()
+    {
+        Orderer tree = Fill(2_000);
+        tree.Tree.Capture();
+
+        for (int i = 0; i < 2_000; i += 2)
+            tree.Delete($"/a/{i}");
+
+        Assert.InRange(tree.Tree.Captured.OutlivedBytes / (ZnodeHeader.Bytes + 8), 1_200, 2_000);
     }
 
     private static Orderer Fill(int children)

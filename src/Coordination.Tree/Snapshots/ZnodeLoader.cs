@@ -25,10 +25,8 @@ internal sealed class ZnodeLoader(TreeState state, Func<Func<string?>, Func<stri
     /// <param name="offset">The offset of the batch in the snapshot.</param>
     public SnapshotFault? HandOn(long offset)
     {
-        if (_linking?.Invoke() is { } reason)
-            _fault ??= new SnapshotFault(_offset, reason);
-        _linking = null;
-        if (_fault is not null || _read.Count == 0)
+        // Input that ends within a chunk brings no znodes. Waiting then would leave only one thread at work.
+        if (_read.Count == 0 || Wait() is not null)
             return _fault;
 
         (_read, _linked, _offset) = (_linked, _read, offset);
@@ -39,5 +37,13 @@ internal sealed class ZnodeLoader(TreeState state, Func<Func<string?>, Func<stri
     }
 
     /// <summary>Like <see cref="HandOn"/>, but returns after all znodes have been added.</summary>
-    public SnapshotFault? End(long offset) => HandOn(offset) ?? HandOn(offset);
+    public SnapshotFault? End(long offset) => HandOn(offset) ?? Wait();
+
+    private SnapshotFault? Wait()
+    {
+        if (_linking?.Invoke() is { } reason)
+            _fault ??= new SnapshotFault(_offset, reason);
+        _linking = null;
+        return _fault;
+    }
 }

@@ -200,6 +200,23 @@ public sealed class SnapshotTests
     });
 
     [Fact]
+    public void The_next_chunk_is_taken_in_while_the_last_one_is_put_together()
+    {
+        var tree = new ZnodeTree();
+        new RandomCommands(seed: 1).RunWide(tree, 12_000);
+        int linked = 0;
+        var reader = new SnapshotReader(work => () =>
+        {
+            linked++;
+            return work();
+        });
+
+        Assert.True(reader.TryRead(Write(tree.Capture()).AsSpan(0, (2 * SnapshotWriter.MaxChunkBytes) + 100)));
+
+        Assert.Equal(1, linked);
+    }
+
+    [Fact]
     public void A_snapshot_that_is_cut_off_is_refused() => Cases.ForAll(100, (int seed, uint position) =>
     {
         byte[] written = Write(Grow(seed, 100).Capture());

@@ -11,23 +11,27 @@ internal static class FaultScheduleShrinker
     private static readonly TimeSpan Millisecond = TimeSpan.FromMilliseconds(1);
 
     public static IEnumerable<FaultSchedule> Shrink(FaultSchedule schedule) =>
-        WithFewer(schedule).Concat(WithSmaller(schedule.Faults));
+        WithFewer(schedule).Concat(WithSmaller(schedule));
 
     /// <summary>The schedule without some of its faults.</summary>
-    public static IEnumerable<FaultSchedule> WithFewer(FaultSchedule schedule)
+    public static IEnumerable<FaultSchedule> WithFewer(FaultSchedule schedule) =>
+        WithFewer(schedule.Faults).Select(faults => new FaultSchedule(faults));
+
+    /// <summary>A list without all of its items, without a half, a quarter, and so on.</summary>
+    public static IEnumerable<IEnumerable<T>> WithFewer<T>(IReadOnlyList<T> items)
     {
-        IReadOnlyList<ScheduledFault> faults = schedule.Faults;
-        for (int size = faults.Count; size > 0; size /= 2)
+        for (int size = items.Count; size > 0; size /= 2)
         {
-            for (int from = 0; from + size <= faults.Count; from += size)
-                yield return new FaultSchedule(faults.Take(from).Concat(faults.Skip(from + size)));
+            for (int from = 0; from + size <= items.Count; from += size)
+                yield return items.Take(from).Concat(items.Skip(from + size));
         }
     }
 
-    private static IEnumerable<FaultSchedule> WithSmaller(IReadOnlyList<ScheduledFault> faults) =>
-        from index in Enumerable.Range(0, faults.Count)
-        from smaller in Smaller(faults[index])
-        select new FaultSchedule(faults.Select((fault, at) => at == index ? smaller : fault));
+    /// <summary>The schedule with smaller numbers in one of its faults.</summary>
+    public static IEnumerable<FaultSchedule> WithSmaller(FaultSchedule schedule) =>
+        from index in Enumerable.Range(0, schedule.Faults.Count)
+        from smaller in Smaller(schedule.Faults[index])
+        select new FaultSchedule(schedule.Faults.Select((fault, at) => at == index ? smaller : fault));
 
     private static IEnumerable<ScheduledFault> Smaller(ScheduledFault fault) =>
         Smaller(fault.Time).Select(time => fault with { Time = time })

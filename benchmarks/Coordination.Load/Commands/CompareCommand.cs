@@ -48,6 +48,7 @@ internal static class CompareCommand
         new LoadComparison("durable-one-set", One(LoadOperation.Set), NotSlower) { Ours = ServerKind.OursDurable },
         new DiskLimitComparison("disk-limit", share: 0.7),
         new SnapshotComparison("snapshot", share: 0.9, mostPauseMs: 20),
+        new SnapshotComparison("snapshot-spread", share: 0.9, mostPauseMs: 20) { IsSpread = true },
         new LoadComparison("half-get", new LoadPlan { Operation = LoadOperation.Get }, HalfP99) { IsAtHalf = true },
         new LoadComparison("half-set", new LoadPlan { Operation = LoadOperation.Set }, HalfP99) { IsAtHalf = true },
         new LoadComparison("sessions", new LoadPlan { Operation = LoadOperation.Sessions, Depth = 1 }, Threefold),

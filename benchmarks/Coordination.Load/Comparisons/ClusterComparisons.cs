@@ -48,6 +48,11 @@ internal static class ClusterComparisons
             Moment = KillMoment.AfterSets,
             MemoryRatio = 1.0 / 3,
         },
+        new RestartComparison("restart-spread", ServerKind.OursDurable, mostMs: 1_500)
+        {
+            Moment = KillMoment.AfterSets,
+            IsSpread = true,
+        },
         new RestartComparison("restart-aot", ServerKind.OursDurableAot, mostMs: 1_500) { MemoryRatio = 1.0 / 3 },
     ];
 

@@ -6,6 +6,9 @@ namespace Coordination.Load.Comparisons;
 /// <summary>Fills servers before their memory is measured.</summary>
 internal static class Filling
 {
+    /// <summary>If a load sets this many of a million znodes, each snapshot has to write the whole tree.</summary>
+    public const int SpreadZnodes = 200_000;
+
     private const int ZnodesPerDirectory = 1_000;
     private const int DataLength = 100;
 

@@ -18,16 +18,21 @@ internal sealed class RestartComparison(string name, ServerKind ours, double mos
     private const string Ours = "ours";
     private const string Start = "start until a session stands, ms";
     private const string Memory = "resident memory, KiB";
-    private const int Znodes = 1_000_000;
 
     public string Name => name;
 
     public KillMoment Moment { get; init; }
 
+    /// <summary>Whether the sets go to <see cref="Filling.SpreadZnodes"/> of the znodes, and not to a few.</summary>
+    public bool IsSpread { get; init; }
+
     /// <summary>
     /// The greatest allowed ratio of our memory to ZooKeeper's; null to measure none. Measuring it takes a lull.
     /// </summary>
     public double? MemoryRatio { get; init; }
+
+    // The load creates its own.
+    private int Znodes => 1_000_000 - (IsSpread ? Filling.SpreadZnodes : 0);
 
     public async Task<bool> RunAsync(ComparisonContext context)
     {
@@ -75,11 +80,13 @@ internal sealed class RestartComparison(string name, ServerKind ours, double mos
     private async Task LoadAsync(LoadServer server, ComparisonContext context)
     {
         var plan = new LoadPlan { Operation = LoadOperation.Set, WarmUp = context.WarmUp, Measured = context.Measured };
+        if (IsSpread)
+            plan = plan with { Znodes = Filling.SpreadZnodes };
         LoadResult result = await Generator.RunAsync(GeneratorKind.Raw, server, plan);
         context.Report.Row(name, $"{GeneratorKind.Raw}", server.Name, result);
     }
 
-    private static async Task RequireLastAsync(LoadServer server)
+    private async Task RequireLastAsync(LoadServer server)
     {
         await using CoordinationClient client =
             await CoordinationClient.ConnectAsync(Generator.TransportTo(server.EndPoint));

@@ -8,10 +8,9 @@ namespace Coordination.Load.Disks;
 
 /// <summary>
 /// Measures what snapshots cost our durable server with a million znodes, under a full load of sets. The server decides
-/// when it takes them. Under this load they follow each other without a break, but most turns begin without one. The
-/// speed of a shared machine drifts from turn to turn, so each turn is compared with its own time before snapshots. A
-/// second server has only the znodes of the load, and shows all that the large tree costs. A bare server shows the
-/// pauses that the machine makes.
+/// when it takes them. Most turns begin without one. The speed of a shared machine drifts from turn to turn, so each
+/// turn is compared with its own time before snapshots. A second server has only the znodes of the usual load, and
+/// shows all that the large tree costs. A bare server shows the pauses that the machine makes.
 /// </summary>
 /// <param name="name">The comparison's name.</param>
 /// <param name="share">The least allowed share of the throughput without a snapshot.</param>
@@ -31,6 +30,9 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
 
     public string Name => name;
 
+    /// <inheritdoc cref="RestartComparison.IsSpread" />
+    public bool IsSpread { get; init; }
+
     public async Task<bool> RunAsync(ComparisonContext context)
     {
         await using LoadServer bareServer =
@@ -41,20 +43,17 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
         // The runtime compiles each server for the load that it sees first. That must be the same for both.
         await WarmUpAsync(context, smallServer);
         await WarmUpAsync(context, largeServer);
-        Filling.Znodes(largeServer.EndPoint, Znodes).Dispose();
+        var plan = new LoadPlan { Operation = LoadOperation.Set, WarmUp = context.WarmUp, Measured = context.Measured };
+        LoadPlan largePlan = IsSpread ? plan with { Znodes = Filling.SpreadZnodes } : plan;
+        Filling.Znodes(largeServer.EndPoint, Znodes - largePlan.Znodes).Dispose();
+        await Generator.PrepareAsync(largeServer.EndPoint, largePlan);
         using var bare = new SnapshotPhases(dataDirectory: null);
         using var small = new SnapshotPhases(smallServer.DataDirectory);
         using var large = new SnapshotPhases(largeServer.DataDirectory);
         List<double> shares = [];
         for (int round = 0; round < context.Rounds; round++)
         {
-            var plan = new LoadPlan
-            {
-                Operation = LoadOperation.Set,
-                WarmUp = context.WarmUp,
-                Measured = context.Measured,
-            };
-            await RunTurnAsync(context, During, largeServer, plan, large);
+            await RunTurnAsync(context, During, largeServer, largePlan, large);
             if (large.Before.Time >= ShortestPart && large.After.Time >= ShortestPart)
                 shares.Add(large.After.Throughput / large.Before.Throughput);
             await RunTurnAsync(context, Small, smallServer, plan, small);
@@ -103,7 +102,6 @@ internal sealed class SnapshotComparison(string name, double share, double mostP
     private async Task RunTurnAsync(
         ComparisonContext context, string contestant, LoadServer server, LoadPlan plan, SnapshotPhases phases)
     {
-        await Generator.PrepareAsync(server.EndPoint, plan);
         phases.BeginTurn();
         LoadResult result = await RawGenerator.RunAsync(server, plan, phases.OnAnswer);
         context.Report.Row($"{name}, {contestant}", $"{GeneratorKind.Raw}", server.Name, result);

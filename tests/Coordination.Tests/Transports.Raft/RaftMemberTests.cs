@@ -10,7 +10,7 @@ namespace Coordination.Tests.Transports.Raft;
 public sealed class RaftMemberTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("coordination-members-").FullName;
-    private readonly RaftPeer[] _members = LoopbackMembers.Make(5);
+    private readonly RaftPeer[] _members = LoopbackMembers.Make(6);
     private PeerTlsOptions? _tls;
 
     private RaftPeer[] Founders => _members[..3];
@@ -41,6 +41,27 @@ public sealed class RaftMemberTests : IDisposable
         await added.DisposeAsync();
         await client.CreateAsync("/b");
         await replicas[2].DisposeAsync();
+    }
+
+    [Fact]
+    public async Task All_members_move_to_new_addresses_at_once()
+    {
+        RaftReplica[] replicas = [.. Founders.Select(member => Start(member, Founders))];
+        await using (CoordinationClient before = await CoordinationClient.ConnectAsync(replicas[0].Transport))
+            await before.CreateAsync("/kept");
+        foreach (RaftReplica replica in replicas)
+            await replica.DisposeAsync();
+        RaftPeer[] moved = [.. Founders.Zip(_members[3..], (old, next) => new RaftPeer(old.Id, next.Address))];
+
+        replicas = [.. moved.Select(member => Start(member, moved))];
+
+        await using (CoordinationClient client = await CoordinationClient.ConnectAsync(replicas[2].Transport))
+            await client.CreateAsync("/kept/more");
+        foreach (RaftPeer member in moved)
+            await replicas[0].AddMemberAsync(member); // It returns when the cluster has this address.
+        Assert.Equal(moved, replicas[0].Members);
+        foreach (RaftReplica replica in replicas)
+            await replica.DisposeAsync();
     }
 
     /// <summary>The options of the first member still name the address of the removed one.</summary>

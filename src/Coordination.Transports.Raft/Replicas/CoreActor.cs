@@ -116,7 +116,16 @@ internal sealed class CoreActor(
             return; // Ticks have piled up while this thread stood still. No answer could come between them.
         if (input is RaftInput.PeerUnreachable lost)
             Lose(lost.Peer);
-        core.Step(input is RaftInput.SnapshotReady ready ? ready with { Awaited = _notices.Awaited } : input);
+        try
+        {
+            core.Step(input is RaftInput.SnapshotReady ready ? ready with { Awaited = _notices.Awaited } : input);
+        }
+        catch (RaftInvariantException)
+        {
+            MembersEntry.RequireKnown(input);
+            throw;
+        }
+
         if (input is RaftInput.Tick)
             Tick();
         else if (input is RaftInput.SnapshotReady)

@@ -29,13 +29,7 @@ internal static class FirstCore
             MostUncommittedBytes = long.MaxValue,
         };
 
-        // Refuses a later format by name. The core would report it as a bug of its own.
-        foreach (ref readonly Entry entry in recovered.After(start).Span)
-        {
-            if (entry.Kind == EntryKind.Members)
-                MembersEntry.Read(entry);
-        }
-
+        MembersEntry.RequireKnown(recovered.After(start).Span);
         var state = new RestoredState(
             recovered.HardState,
             restored.Header.Position,

@@ -2,11 +2,13 @@ using System.Buffers.Binary;
 using Coordination.Ensemble;
 using Coordination.Raft;
 using Coordination.Raft.Members;
+using Coordination.Raft.Messages;
 using Coordination.Requests;
 using Coordination.Testing;
 using Coordination.Tests.Transports.Raft.Backups;
 using Coordination.Tests.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Backups;
+using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Tree.Snapshots;
@@ -129,6 +131,32 @@ public sealed class LaterFormatTests
         StorageException refused = Assert.IsType<StorageException>(follower.Ensemble.Failure);
         Assert.Matches("^The snapshot from replica [12] was written by a later version. ", refused.Message);
         Assert.Empty(world.DiskOf(3).List(SnapshotFiles.Directory));
+        foreach (RunningReplica replica in world.Replicas.Values)
+            await replica.DisposeAsync();
+    });
+
+    [Fact]
+    public Task A_follower_that_is_sent_members_ends_and_names_the_leader() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await world.PassAsync(1_000);
+        (byte leader, RunningReplica follower) = (world.Leader, world.Replicas[(byte)((world.Leader % 3) + 1)]);
+        world.Network.Changes = (_, message) =>
+            message is PeerMessage.Core { Message: AppendRequest { Entries.Span: [var first, ..] } append }
+                ? new PeerMessage.Core(append with
+                {
+                    Entries = new[] { new Entry(first.Index, first.Term, EntryKind.Members, new[] { Later }) },
+                })
+                : message;
+
+        world.Replicas[leader].Ensemble.EnforceQuota(true);
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+
+        StorageException refused = Assert.IsType<StorageException>(follower.Ensemble.Failure);
+        Assert.Equal(StorageFault.TooNew, refused.Fault);
+        Assert.StartsWith($"The log of replica {leader} was written by a later version. Entry ", refused.Message);
         foreach (RunningReplica replica in world.Replicas.Values)
             await replica.DisposeAsync();
     });

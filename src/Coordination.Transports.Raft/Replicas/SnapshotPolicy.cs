@@ -42,7 +42,8 @@ internal sealed record SnapshotPolicy(
     public long LeastBaseBytes { get; init; } = long.MaxValue;
 
     /// <summary>The largest size of the changes since a base, as a share of the tree.</summary>
-    public double ShareOfChanges { get; init; } = 0.125;
+    /// <remarks>A start needs six times as long for a changed znode as for one of the base.</remarks>
+    public double ShareOfChanges { get; init; } = 1.0 / 32;
 
     /// <summary>The least size of the new entries before a snapshot, as a share of the tree.</summary>
     public double ShareOfTree { get; init; }

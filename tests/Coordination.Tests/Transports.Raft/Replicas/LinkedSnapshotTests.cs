@@ -103,7 +103,7 @@ public sealed class LinkedSnapshotTests
         });
     });
 
-    [Theory, InlineData(-1, null), InlineData(0, 2L << 20)]
+    [Theory, InlineData(-1, null), InlineData(0, 512L << 10)]
     public void A_tree_has_a_base_from_16_MiB_on(int more, long? mostChangedBytes) =>
         Assert.Equal(mostChangedBytes, SnapshotPolicy.Production.MostChangedBytes((16 << 20) + more));
 

@@ -16,6 +16,7 @@ internal sealed class LinkedWorld
     public static readonly SnapshotPolicy Policy = new(Entries: 20, EntriesKept: 5)
     {
         LeastBaseBytes = Znodes * DataBytes,
+        ShareOfChanges = 0.125,
     };
 
     private readonly Simulation _simulation;

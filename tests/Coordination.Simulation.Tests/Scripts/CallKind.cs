@@ -6,5 +6,5 @@ internal enum CallKind
     Create,
     Set,
     Delete,
-    SyncedGet,
+    LinearizableGet,
 }

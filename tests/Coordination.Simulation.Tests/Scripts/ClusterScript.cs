@@ -48,18 +48,12 @@ internal sealed record ClusterScript(int Replicas, IReadOnlyList<ScriptedCall> C
                 CallKind.Create => client.CreateAsync(path, data).AsTask(),
                 CallKind.Set => client.SetAsync(path, data).AsTask(),
                 CallKind.Delete => client.DeleteAsync(path).AsTask(),
-                _ => ReadAsync(),
+                _ => client.GetAsync(path, new ReadOptions { Consistency = ReadConsistency.Linearizable }).AsTask(),
             });
         }
         catch (CoordinationException)
         {
             // The checks judge the outcome, by what was recorded.
-        }
-
-        async Task ReadAsync()
-        {
-            await client.SyncAsync(path);
-            await client.GetAsync(path);
         }
     }
 

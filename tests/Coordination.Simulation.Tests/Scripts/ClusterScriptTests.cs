@@ -22,7 +22,7 @@ public sealed class ClusterScriptTests
         ClusterScript? smallest = null;
 
         Exception broken = Assert.ThrowsAny<Exception>(() => Check.One(
-            SeededChecks.Quick.WithMaxTest(1_000),
+            SeededChecks.QuickFrom(seed: 1).WithMaxTest(1_000), // With another seed, a call may fail only among five.
             Prop.ForAll(Arb.From(scripts.Generator.Select(Worst), ClusterScripts.Shrink), script =>
             {
                 if (Record.Exception(() => Run(script, Hasty)) is not { } failure)

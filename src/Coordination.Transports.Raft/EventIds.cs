@@ -63,4 +63,5 @@ internal static class EventIds
     public const int ImportLeftFileOut = 5075;
     public const int RestoredBesideCluster = 5076;
     public const int PeerRolloutUnfinished = 5077;
+    public const int BaseDamaged = 5078;
 }

@@ -25,6 +25,12 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
     // The copies of the newest base that this process has written or checked, each with the faults that were known.
     private readonly Dictionary<BaseName, int> _sound = [];
 
+    // An earlier process or a failed attempt may have left a base without a snapshot. The log deletes all others.
+    private bool _mayHaveLeftBase = true;
+
+    /// <summary>Called with a sentence about each stored copy that has to be written again.</summary>
+    public Action<string>? Damaged { get; init; }
+
     /// <summary>Writes a snapshot. Returns false if it was cancelled.</summary>
     /// <param name="present">The tree of the snapshot.</param>
     /// <param name="mostChangedBytes">See <see cref="TreeChanges.Find"/>.</param>
@@ -32,7 +38,8 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
     {
         Plan plan = PlanChanges(present, mostChangedBytes) ?? PlanNewBase(present);
         bool isWritten = false;
-        files.Bases.DeleteUnlinked(); // An earlier attempt may have left one, and its room may be needed.
+        if (_mayHaveLeftBase)
+            FreeRoom();
         files.Bases.Hold(plan.Name);
         try
         {
@@ -74,21 +81,34 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
     {
         if (plan.Changes is null || !files.List().Any(snapshot => files.BaseOf(snapshot) == plan.Name))
             return false;
-        try
+        int faults = files.Faults;
+        if (FindFault(plan, isChecked: _sound.GetValueOrDefault(plan.Name, -1) == faults) is not { } fault)
         {
-            int faults = files.Faults;
-            using IReadableFile? file = files.Bases.Open(plan.Name);
-            if (file is null || !SnapshotHeader.TryRead(file, out SnapshotHeader? header, out _)
-                || (header.Position, header.Cluster) != (plan.Tree.Header.Position, plan.Tree.Header.Cluster))
-                return false;
-            if (_sound.GetValueOrDefault(plan.Name, -1) != faults && SnapshotCheck.FindFault(file, isOver) is not null)
-                return false;
             _sound[plan.Name] = faults;
             return true;
         }
+
+        if (!isOver()) // A cancelled check finds a fault too.
+            Damaged?.Invoke(fault);
+        return false;
+    }
+
+    private string? FindFault(Plan plan, bool isChecked)
+    {
+        try
+        {
+            string location = files.Bases.Locate(plan.Name);
+            using IReadableFile? file = files.Bases.Open(plan.Name);
+            if (file is null || !SnapshotHeader.TryRead(file, out SnapshotHeader? header, out _)
+                || (header.Position, header.Cluster) != (plan.Tree.Header.Position, plan.Tree.Header.Cluster))
+                return $"{location} is missing, or has a wrong header.";
+            return !isChecked && SnapshotCheck.FindFault(file, isOver) is { } fault
+                ? $"{location} is damaged: {fault}"
+                : null;
+        }
         catch (StorageException error) when (error.Fault == StorageFault.Failed && !error.LacksHandles)
         {
-            return false;
+            return error.Message;
         }
     }
 
@@ -124,10 +144,11 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
         try
         {
             files.Bases.DeleteUnlinked();
+            _mayHaveLeftBase = false;
         }
         catch (StorageException)
         {
-            // This would hide the error that has ended the writing. The next attempt deletes the file.
+            _mayHaveLeftBase = true; // The error would hide one that has ended the writing.
         }
     }
 

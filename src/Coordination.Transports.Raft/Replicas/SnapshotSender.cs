@@ -285,7 +285,11 @@ internal sealed partial class SnapshotSender(
         try
         {
             if (!files.List().Contains(position))
+            {
+                files.PassOver(position); // It is gone, but newer snapshots may have its base.
                 return;
+            }
+
             Log.Damaged(logger, fault);
             isExcluded = true;
             if (isDamaged)

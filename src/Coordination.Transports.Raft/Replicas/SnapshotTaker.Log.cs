@@ -12,5 +12,11 @@ internal sealed partial class SnapshotTaker
             "A snapshot could not be written. The next attempt comes when the log has grown as much again, or when a "
             + "member needs one. {Reason}")]
         public static partial void Missed(ILogger logger, string reason);
+
+        [LoggerMessage(
+            EventIds.BaseDamaged,
+            LogLevel.Warning,
+            "A copy of a snapshot's base cannot be used, and is written again. Nothing is lost. {Fault}")]
+        public static partial void BaseDamaged(ILogger logger, string fault);
     }
 }

@@ -132,7 +132,10 @@ internal sealed partial class SnapshotTaker(
         if (due.MostChangedBytes is { } most)
         {
             bytes = due.Bytes;
-            _linked ??= new LinkedSnapshotWriter(files, bases, IsOverAfterRest);
+            _linked ??= new LinkedSnapshotWriter(files, bases, IsOverAfterRest)
+            {
+                Damaged = fault => Log.BaseDamaged(logger, fault),
+            };
             return _linked.TryWrite(new BaseTree(due.Header, due.Image), most);
         }
 

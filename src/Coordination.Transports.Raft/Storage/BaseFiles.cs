@@ -26,6 +26,9 @@ internal sealed class BaseFiles(IStorage storage)
     /// <summary>Opens a base. Returns null if it does not exist.</summary>
     public IReadableFile? Open(BaseName name) => storage.Open(name.Path);
 
+    /// <summary>Returns the path of a base, for a message.</summary>
+    public string Locate(BaseName name) => storage.Locate(name.Path);
+
     /// <summary>Deletes the bases that no snapshot needs. Returns when their room is free.</summary>
     public void DeleteUnlinked()
     {

@@ -294,7 +294,7 @@ internal sealed class WriteAheadLog : IDisposable
         }
         catch (StorageException error) when (error.LacksHandles)
         {
-            // They are deleted before the next snapshot with a base.
+            // The next snapshot finds these files again.
         }
 
         return first > 0;

@@ -35,6 +35,7 @@ public sealed class DamagedBaseTests
 
         await world.RunAsync(client => world.PassSnapshotsAsync(client, 4));
 
+        Assert.Equal(which == "older base", world.Machine.Log.Lines.Any(line => line.Id == EventIds.BaseDamaged));
         world.IsStrict = true;
         await world.CheckAsync();
     });

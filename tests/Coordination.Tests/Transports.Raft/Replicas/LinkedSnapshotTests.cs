@@ -50,10 +50,7 @@ public sealed class LinkedSnapshotTests
                 await simulation.TimeProvider.DelayAsync(LinkedSnapshotWriter.LongestLife);
             for (int i = 1; cause != "age" && i <= Znodes / 6; i++)
             {
-                if (cause == "creates")
-                    await client.CreateAsync($"/1/{i}", new byte[DataBytes]);
-                else
-                    await client.SetAsync($"/{i}", new byte[DataBytes]);
+                await client.SetOrCreateAsync(cause == "creates" ? $"/1/{i}" : $"/{i}", new byte[DataBytes]);
                 await world.PassSnapshotsAsync(client, cause == "slow sets" ? 1 : 0);
             }
 

@@ -70,8 +70,6 @@ internal static class Founders
         ZnodeTree first = tree.BeginAnew(
             origin.ZxidAt(First.Index), bornMs, replica => members.TryFind(replica, out _) ? replica : heir);
         using SnapshotFileWriter file = files.Create(First);
-        file.Write(new SnapshotHeader(First, members).ToBytes());
-        file.TryWrite(first.Capture());
-        file.Commit();
+        file.TryCommit(new SnapshotHeader(First, members), first.Capture());
     }
 }

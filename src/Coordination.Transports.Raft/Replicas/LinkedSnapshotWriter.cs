@@ -116,10 +116,8 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
     {
         int faults = files.Faults;
         using SnapshotFileWriter file = files.Bases.Create(plan.Name);
-        file.Write(plan.Tree.Header.ToBytes());
-        if (!file.TryWrite(plan.Tree.Image, isOver))
+        if (!file.TryCommit(plan.Tree.Header, plan.Tree.Image, isOver))
             return false;
-        file.Commit();
         _sound[plan.Name] = faults;
         return true;
     }

@@ -129,8 +129,8 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
             return null;
         }
 
-        SnapshotHeader? start = (file as LinkedSnapshot)?.Base;
-        long? mostChangedBytes = start is null ? null : policy?.MostChangedBytes(file.Length);
+        SnapshotHeader? baseHeader = (file as LinkedSnapshot)?.Base;
+        long? mostChangedBytes = baseHeader is null ? null : policy?.MostChangedBytes(file.Length);
         var reader = new SnapshotReader(Beside, FreshPages.Ask) { KeepsBase = mostChangedBytes is not null };
         byte[] piece = new byte[Math.Min(PieceBytes, file.Length)];
         long offset = length;
@@ -148,10 +148,10 @@ internal sealed record RestoredTree(ZnodeTree Tree, SnapshotHeader Header, Clust
         if (tree is null)
             return null;
         var restored = new RestoredTree(tree, header, origin);
-        if (start is not null && mostChangedBytes is { } most && reader.Base is { } image)
+        if (baseHeader is not null && mostChangedBytes is { } most && reader.Base is { } image)
         {
             restored.Bases.KeepUntil(tree.Captured.OutlivedBytes + most);
-            restored.Bases.Offer(new BaseTree(start, image));
+            restored.Bases.Offer(new BaseTree(baseHeader, image));
         }
 
         return restored;

@@ -140,10 +140,7 @@ internal sealed partial class SnapshotTaker(
         }
 
         using SnapshotFileWriter file = files.Create(due.Header.Position);
-        file.Write(due.Header.ToBytes());
-        bool isWhole = file.TryWrite(due.Image, IsOverAfterRest);
-        if (isWhole)
-            file.Commit();
+        bool isWhole = file.TryCommit(due.Header, due.Image, IsOverAfterRest);
         bytes = file.Length;
         return isWhole;
     }

@@ -48,6 +48,16 @@ internal sealed class SnapshotFileWriter(
     public bool TryWrite(TreeChanges changes, Func<bool>? isOver = null) =>
         TryWrite(new ChangesWriter(changes).TryWriteChunk, isOver);
 
+    /// <summary>Writes a whole snapshot and commits it. Returns false if it was cancelled.</summary>
+    public bool TryCommit(SnapshotHeader header, TreeImage image, Func<bool>? isOver = null)
+    {
+        Write(header.ToBytes());
+        if (!TryWrite(image, isOver))
+            return false;
+        Commit();
+        return true;
+    }
+
     /// <summary>Gives the file its final name. Returns when the tree is durable under this name.</summary>
     public void Commit()
     {

@@ -103,9 +103,7 @@ public sealed class BaseFilesTests : IDisposable
                 return;
             var installed = new LogPosition(100, 1);
             using SnapshotFileWriter file = Files.Create(installed, isReceived: true);
-            file.Write(new SnapshotHeader(installed, Members).ToBytes());
-            file.TryWrite(_tree.Tree.Capture());
-            file.Commit();
+            file.TryCommit(new SnapshotHeader(installed, Members), _tree.Tree.Capture());
             _digests[100] = _tree.Tree.Digest;
             Log.InstalledAt(installed);
         };

@@ -188,9 +188,7 @@ internal sealed class StoredReplica
         Write(log);
         var position = new LogPosition(_last, Term);
         using SnapshotFileWriter file = directory.Snapshots.Create(position);
-        file.Write(FeatureLevels.HeaderFor(position, Members, directory.Identity.ClusterId).ToBytes());
-        file.TryWrite(Tree.Capture());
-        file.Commit();
+        file.TryCommit(FeatureLevels.HeaderFor(position, Members, directory.Identity.ClusterId), Tree.Capture());
         log.SnapshotAt(position);
     }
 

@@ -1,4 +1,3 @@
-using Coordination.Tree.Security;
 using Coordination.Tree.Znodes;
 
 namespace Coordination.Tree.Snapshots;
@@ -11,7 +10,6 @@ internal sealed class ChangedPaths(TreeImage image)
     private const int LongestPath = SnapshotFormat.MostTextBytes / 3;
 
     private readonly List<(int Length, int Slot)> _znodes = [];
-    private readonly ulong?[] _aclHashes = new ulong?[image.Acls.Length];
     private char[] _path = new char[256];
 
     public int Count => _znodes.Count;
@@ -36,10 +34,6 @@ internal sealed class ChangedPaths(TreeImage image)
 
     /// <summary>Call it after the last <see cref="TryAdd"/>.</summary>
     public void Sort() => _znodes.Sort();
-
-    /// <summary>Returns the part of any znode of the image in its digest.</summary>
-    public UInt128 DigestOf(Znode znode) =>
-        znode.IsNone ? 0 : ZnodeDigest.Of(znode, _aclHashes[znode.AclId] ??= AclTable.HashOf(image.Acls[znode.AclId]));
 
     /// <summary>Returns a path, which is valid until the next call.</summary>
     public ReadOnlySpan<char> PathOf(int index)

@@ -1,5 +1,4 @@
 using System.Text;
-using Coordination.Tree.Security;
 using Coordination.Tree.Znodes;
 
 namespace Coordination.Tree.Snapshots;
@@ -10,7 +9,7 @@ namespace Coordination.Tree.Snapshots;
 /// </summary>
 internal sealed class ImageCheck(TreeImage image)
 {
-    private readonly ulong?[] _aclHashes = new ulong?[image.Acls.Length];
+    private readonly ImageDigests _digests = new(image);
     private readonly List<ulong> _pathHashes = []; // Of the last znode and its ancestors, by depth.
     private char[] _name = new char[256];
     private UInt128 _sum;
@@ -22,7 +21,7 @@ internal sealed class ImageCheck(TreeImage image)
     /// <summary>Adds the next znode of an <see cref="ImageWalk"/>.</summary>
     public void Add(Znode znode, int depth)
     {
-        _sum += ZnodeDigest.Of(znode, _aclHashes[znode.AclId] ??= AclTable.HashOf(image.Acls[znode.AclId]));
+        _sum += _digests.Of(znode);
         _hasWrongName |= depth > 0 && znode.PathHash != PathHash.Child(_pathHashes[depth - 1], NameOf(znode));
         if (depth == _pathHashes.Count)
             _pathHashes.Add(znode.PathHash);

@@ -9,6 +9,8 @@ namespace Coordination.Tree.Snapshots;
 /// </remarks>
 internal sealed class TreeChanges
 {
+    private readonly ImageDigests _earlierDigests;
+    private readonly ImageDigests _laterDigests;
     private UInt128 _digest; // Of the earlier znodes with the changes so far.
     private long _recordBytes;
 
@@ -16,6 +18,7 @@ internal sealed class TreeChanges
     {
         (Image, _digest) = (image, earlier.ZnodeDigest);
         (Removed, Written) = (new ChangedPaths(earlier), new ChangedPaths(image));
+        (_earlierDigests, _laterDigests) = (new ImageDigests(earlier), new ImageDigests(image));
     }
 
     /// <summary>The later image.</summary>
@@ -62,7 +65,7 @@ internal sealed class TreeChanges
     // The two have had the same slot.
     private bool TryAdd(Znode before, Znode after)
     {
-        _digest = unchecked(_digest - Removed.DigestOf(before) + Written.DigestOf(after));
+        _digest = unchecked(_digest - _earlierDigests.Of(before) + _laterDigests.Of(after));
         _recordBytes += Math.Max(SizeOf(before), SizeOf(after));
         bool isRemoved = !before.IsNone
             && (after.IsNone || before.Czxid != after.Czxid || before.PathHash != after.PathHash);

@@ -22,9 +22,6 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
     /// </summary>
     public static readonly TimeSpan LongestLife = TimeSpan.FromHours(1);
 
-    // The copies of the newest base that this process has written or checked, each with the faults that were known.
-    private readonly Dictionary<BaseName, int> _sound = [];
-
     // An earlier process or a failed attempt may have left a base without a snapshot. The log deletes all others.
     private bool _mayHaveLeftBase = true;
 
@@ -72,7 +69,7 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
     private Plan PlanNewBase(BaseTree present)
     {
         keeper.Forget();
-        _sound.Clear();
+        files.Bases.DistrustAll(); // Otherwise the names of all earlier bases would pile up.
         return new Plan(new BaseName(present.Header.Position, Copy: 0), present, Changes: null);
     }
 
@@ -81,19 +78,14 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
     {
         if (plan.Changes is null || !files.List().Any(snapshot => files.BaseOf(snapshot) == plan.Name))
             return false;
-        int faults = files.Faults;
-        if (FindFault(plan, isChecked: _sound.GetValueOrDefault(plan.Name, -1) == faults) is not { } fault)
-        {
-            _sound[plan.Name] = faults;
+        if (FindFault(plan) is not { } fault)
             return true;
-        }
-
         if (!isOver()) // A cancelled check finds a fault too.
             Damaged?.Invoke(fault);
         return false;
     }
 
-    private string? FindFault(Plan plan, bool isChecked)
+    private string? FindFault(Plan plan)
     {
         try
         {
@@ -102,9 +94,12 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
             if (file is null || !SnapshotHeader.TryRead(file, out SnapshotHeader? header, out _)
                 || (header.Position, header.Cluster) != (plan.Tree.Header.Position, plan.Tree.Header.Cluster))
                 return $"{location} is missing, or has a wrong header.";
-            return !isChecked && SnapshotCheck.FindFault(file, isOver) is { } fault
-                ? $"{location} is damaged: {fault}"
-                : null;
+            if (files.Bases.IsTrusted(plan.Name))
+                return null;
+            if (SnapshotCheck.FindFault(file, isOver) is { } fault)
+                return $"{location} is damaged: {fault}";
+            files.Bases.Trust(plan.Name);
+            return null;
         }
         catch (StorageException error) when (error.Fault == StorageFault.Failed && !error.LacksHandles)
         {
@@ -114,11 +109,10 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
 
     private bool TryWriteBase(Plan plan)
     {
-        int faults = files.Faults;
         using SnapshotFileWriter file = files.Bases.Create(plan.Name);
         if (!file.TryCommit(plan.Tree.Header, plan.Tree.Image, isOver))
             return false;
-        _sound[plan.Name] = faults;
+        files.Bases.Trust(plan.Name);
         return true;
     }
 

@@ -281,15 +281,12 @@ internal sealed partial class SnapshotSender(
     /// </summary>
     private void Replace(LogPosition position, string fault, bool isDamaged)
     {
+        files.Bases.DistrustAll(); // Even if this snapshot is gone, newer ones may have its base.
         bool isExcluded = false;
         try
         {
             if (!files.List().Contains(position))
-            {
-                files.PassOver(position); // It is gone, but newer snapshots may have its base.
                 return;
-            }
-
             Log.Damaged(logger, fault);
             isExcluded = true;
             if (isDamaged)

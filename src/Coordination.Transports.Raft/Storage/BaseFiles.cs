@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Coordination.Raft;
 
 namespace Coordination.Transports.Raft.Storage;
@@ -10,7 +11,16 @@ internal sealed class BaseFiles(IStorage storage)
 {
     // Held from the search for bases without a link until they are gone.
     private readonly Lock _gate = new();
+    private readonly ConcurrentDictionary<BaseName, bool> _trusted = [];
     private BaseName? _held;
+
+    /// <summary>Whether this process has written or checked a base, and has found no damage since then.</summary>
+    public bool IsTrusted(BaseName name) => _trusted.ContainsKey(name);
+
+    public void Trust(BaseName name) => _trusted[name] = true;
+
+    /// <summary>Has each base checked again before its next use. A damaged snapshot may not tell its base.</summary>
+    public void DistrustAll() => _trusted.Clear();
 
     /// <summary>Keeps a base until the next call, as an unfinished snapshot is to link to it; null for none.</summary>
     public void Hold(BaseName? name)

@@ -5,8 +5,7 @@ namespace Coordination.Transports.Raft.Storage;
 
 /// <summary>
 /// The snapshots on the disk. Each has a file, which is named after its position. The file gets this name only when it
-/// is complete and durable, and is never changed afterwards. The file may link to one of the
-/// <see cref="Bases"/>.
+/// is complete and durable, and is never changed afterwards. It may link to one of the <see cref="Bases"/>.
 /// </summary>
 internal sealed class SnapshotFiles(IStorage storage)
 {
@@ -18,7 +17,6 @@ internal sealed class SnapshotFiles(IStorage storage)
 
     // The snapshots that were found damaged or could not be read.
     private readonly ConcurrentDictionary<LogPosition, bool> _passedOver = [];
-    private int _faults;
 
     /// <summary>Tries to load a snapshot. Returns its fault; null if it has none.</summary>
     public delegate string? Loader(LogPosition position, IReadableFile file);
@@ -27,9 +25,6 @@ internal sealed class SnapshotFiles(IStorage storage)
     public Guid Cluster { get; set; }
 
     public BaseFiles Bases { get; } = new(storage);
-
-    /// <summary>A number that changes whenever a snapshot is passed over or set aside.</summary>
-    public int Faults => Volatile.Read(ref _faults);
 
     /// <inheritdoc cref="IStorage.FreeBytes" />
     public long FreeBytes => storage.FreeBytes;
@@ -117,7 +112,7 @@ internal sealed class SnapshotFiles(IStorage storage)
     public void PassOver(LogPosition position)
     {
         _passedOver[position] = true;
-        Interlocked.Increment(ref _faults);
+        Bases.DistrustAll();
     }
 
     /// <summary>

@@ -7,7 +7,7 @@ using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
-/// <summary>A replica without a cluster, whose tree is large enough for a base.</summary>
+/// <summary>A replica without a cluster. Its tree is large enough for a base.</summary>
 internal sealed class LinkedWorld
 {
     public const int Znodes = 40;
@@ -21,12 +21,11 @@ internal sealed class LinkedWorld
 
     private readonly Simulation _simulation;
 
-    public LinkedWorld(Simulation simulation, SimulatedDisk? disk = null)
+    public LinkedWorld(Simulation simulation)
     {
         _simulation = simulation;
         Machine = new ReplicaUnderTest(simulation)
         {
-            Disk = disk ?? new SimulatedDisk(simulation.Random.Fork("disk")),
             Configure = options => (options.Snapshots, options.RefuseDamagedSnapshot) = (Policy, IsStrict),
         };
     }
@@ -56,7 +55,7 @@ internal sealed class LinkedWorld
             await client.CreateAsync($"/{i}", new byte[DataBytes]);
     }
 
-    /// <summary>Returns a stopped replica whose two snapshots have changes since the same tree.</summary>
+    /// <summary>Returns a stopped replica. Both of its snapshots have changes since the same base.</summary>
     public static async Task<LinkedWorld> SettleAsync(Simulation simulation)
     {
         var world = new LinkedWorld(simulation);

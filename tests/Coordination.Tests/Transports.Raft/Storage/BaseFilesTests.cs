@@ -159,6 +159,20 @@ public sealed class BaseFilesTests : IDisposable
         Assert.Equal(3, CountWhole());
     }
 
+    // The log frees its room in the background. If the writer deleted it, the log would wait for that.
+    [Fact]
+    public void The_writer_leaves_an_old_base_to_the_log()
+    {
+        Start();
+        Take("base", "base");
+        string old = _disk.BaseNames()[0];
+        _disk.Delete(_disk.SnapshotNames()[0]);
+
+        Write(Append());
+
+        Assert.Contains(old, _disk.BaseNames());
+    }
+
     [Theory, InlineData(0, 1), InlineData(1, 2)]
     public void A_base_is_used_for_an_hour(int laterMs, long index)
     {

@@ -30,7 +30,7 @@ public sealed class ReplicaFormatTests
     {
         var stored = new StoredReplica(level, hasWholeBase);
         SimulatedDisk disk = GoldenDisk.Read(GoldenOf(level, hasWholeBase));
-        Assert.NotEmpty(disk.SnapshotNames());
+        Assert.Equal(level < FeatureLevels.LinkedSnapshots ? 1 : 2, disk.SnapshotNames().Length);
         if (!hasSnapshot)
             Array.ForEach(disk.SnapshotNames(), disk.Delete);
         var machine = new ReplicaUnderTest(simulation) { Disk = disk, EntriesPerDigest = 1 };

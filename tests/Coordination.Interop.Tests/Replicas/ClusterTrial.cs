@@ -19,14 +19,16 @@ internal static class ClusterTrial
         ? seed : Random.Shared.Next();
 
     /// <summary>Founds the cluster and tries it. Prints the faults survived, and what led to a failure.</summary>
-    public static Task RunAsync(ReplicaCluster cluster) =>
-        RunAsync(cluster, cluster.FoundAsync, static () => Task.CompletedTask);
+    /// <param name="cluster">The cluster.</param>
+    /// <param name="isLarge">Whether it has a <see cref="LargeTree"/> too.</param>
+    public static Task RunAsync(ReplicaCluster cluster, bool isLarge = false) =>
+        RunAsync(cluster, cluster.FoundAsync, static () => Task.CompletedTask, isLarge);
 
     /// <summary>Tries a founded cluster that has other clients too, and then lets them judge it.</summary>
     public static Task RageAsync(ReplicaCluster cluster, Func<Task> judge) =>
-        RunAsync(cluster, static () => Task.CompletedTask, judge);
+        RunAsync(cluster, static () => Task.CompletedTask, judge, isLarge: false);
 
-    private static async Task RunAsync(ReplicaCluster cluster, Func<Task> begin, Func<Task> end)
+    private static async Task RunAsync(ReplicaCluster cluster, Func<Task> begin, Func<Task> end, bool isLarge)
     {
         int seed = Seed;
         TestLog.Print($"Three replicas under faults: seed {seed}.");
@@ -34,19 +36,23 @@ internal static class ClusterTrial
         try
         {
             await begin();
+            await using LargeTree? large = isLarge ? await LargeTree.CreateAsync(cluster, seed) : null;
             TimeSpan until = Pace.Now + Time;
             for (int round = 0; Pace.Now < until; round++)
             {
                 TimeSpan pause = round % BriskRounds == 0 ? BriskPause : CalmPause;
                 await using ClusterWork work = await ClusterWork.StartAsync(
                     cluster.ConnectString, $"/round-{round}", pause, unchecked(seed + (round << 8)));
-                await havoc.RageAsync(work, Time < Round ? Time : Round); // A short rest may see no lock granted.
+                Task faults = havoc.RageAsync(work, Time < Round ? Time : Round); // A short rest may see no lock.
+                await (large?.ChangeDuringAsync(faults) ?? faults);
                 TestLog.Print($"Round {round + 1}: {await work.EndAsync()}.");
                 await cluster.WaitUntilCaughtUpAsync();
             }
 
             await end();
             cluster.RequireAllRunning();
+            if (large is not null)
+                TestLog.Print(large.Report);
         }
         catch
         {

@@ -11,8 +11,9 @@ internal sealed class FaultyDisk
     private const int SectorBytes = 512;
     private const int PageBytes = 4096;
 
-    // The log takes up to 192 MiB, and a little more for a moment. Only what is used takes memory.
-    private const string SmallSize = "size=320m";
+    // The log takes up to 192 MiB, and a little more for a moment. A large tree takes 21 MiB, up to four times. Only
+    // what is used takes memory.
+    private const string SmallSize = "size=416m";
 
     private readonly string? _library;
     private readonly DirectoryInfo _kept;
@@ -97,6 +98,19 @@ internal sealed class FaultyDisk
         Data.Delete(recursive: true);
         Data.Create();
         Array.ForEach(_kept.GetFileSystemInfos(), static file => file.Delete());
+    }
+
+    /// <summary>Returns the paths of the snapshots and bases whose names have a pattern.</summary>
+    public string[] FindSnapshotFiles(string pattern)
+    {
+        try
+        {
+            return Directory.GetFiles(Path.Combine(Data.FullName, "snap"), pattern);
+        }
+        catch (DirectoryNotFoundException)
+        {
+            return []; // The disk was just replaced.
+        }
     }
 
     /// <summary>Whether a file has reached a length, and no file of this length has unsynced writes.</summary>

@@ -64,6 +64,6 @@ internal static class TrialProcess
         {
             Flags = [ReplicaCluster.AutoJoinFlag],
         };
-        await ClusterTrial.RunAsync(cluster);
+        await ClusterTrial.RunAsync(cluster, isLarge: true);
     }
 }

@@ -1,5 +1,6 @@
 // One address for all live instances of a service. One dies, another one drains, and the clients go on.
 //   dotnet run --project samples/LoadBalancer [-- 10.0.0.100:80]
+using System.Net;
 using System.Net.Sockets;
 using Coordination;
 using Coordination.Recipes.Naming;
@@ -11,6 +12,13 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 string address = args.FirstOrDefault() ?? "127.0.0.1:0"; // Or the virtual IP, and the port of the service.
+if (!IPEndPoint.TryParse(address, out IPEndPoint? endPoint)
+    || !address.EndsWith($":{endPoint.Port}", StringComparison.Ordinal))
+{
+    Console.Error.WriteLine($"'{address}' is no address such as 10.0.0.100:80.");
+    return 2;
+}
+
 HostApplicationBuilder builder = Host.CreateApplicationBuilder();
 builder.Logging.SetMinimumLevel(LogLevel.Critical);
 
@@ -23,7 +31,16 @@ builder.Services.AddTcpBalancer(address, options =>
 });
 
 using IHost host = builder.Build();
-await host.StartAsync();
+try
+{
+    await host.StartAsync();
+}
+catch (SocketException error)
+{
+    Console.Error.WriteLine($"{address}: {error.Message}");
+    return 1;
+}
+
 ServiceDirectory services = host.Services.GetRequiredService<ICoordinationClient>().Services();
 TcpBalancer balancer = host.Services.GetRequiredService<TcpBalancer>();
 
@@ -45,6 +62,7 @@ Console.WriteLine($"C drains. Clients are served by {await ServedByAsync(count: 
 foreach (ServiceRegistration registration in registrations)
     await registration.DisposeAsync();
 await host.StopAsync();
+return 0;
 
 async Task<ServiceRegistration> RegisterAsync(GreetingServer server) => await services.RegisterAsync(
     new ServiceInstance { Name = "greetings", Id = server.Name, Address = "127.0.0.1", Port = server.Port });

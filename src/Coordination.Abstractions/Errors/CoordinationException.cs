@@ -16,6 +16,7 @@ public abstract class CoordinationException : Exception
     public ErrorCode Code { get; }
 
     /// <summary>The path of the request, relative to the client's chroot; null if the request had none.</summary>
+    /// <remarks>An error that concerns a whole transaction, such as a lost answer, has the root.</remarks>
     public ZPath? Path { get; }
 
     /// <summary>

@@ -13,8 +13,9 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </remarks>
 /// <param name="files">The snapshots on the disk.</param>
 /// <param name="keeper">Has the tree of the newest base.</param>
+/// <param name="time">The clock.</param>
 /// <param name="isOver">Called before each chunk. Returns true to cancel.</param>
-internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keeper, Func<bool> isOver)
+internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keeper, TimeProvider time, Func<bool> isOver)
 {
     /// <summary>
     /// An older base is replaced. Only writing it checks the memory of all znodes, and ends unnoticed damage to its
@@ -24,6 +25,7 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
 
     // An earlier process or a failed attempt may have left a base without a snapshot. The log deletes all others.
     private bool _mayHaveLeftBase = true;
+    private long _usedSince = time.GetTimestamp();
 
     /// <summary>Called with a sentence about each stored copy that has to be written again.</summary>
     public Action<string>? Damaged { get; init; }
@@ -36,7 +38,7 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
         Plan plan = PlanChanges(present, mostChangedBytes) ?? PlanNewBase(present);
         bool isWritten = false;
         if (_mayHaveLeftBase)
-            FreeRoom();
+            DeleteLeftBases();
         files.Bases.Hold(plan.Name);
         try
         {
@@ -46,7 +48,7 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
         {
             files.Bases.Hold(null);
             if (!isWritten)
-                FreeRoom();
+                FreeRoomAfterFailure();
         }
 
         if (isWritten && plan.Changes is null)
@@ -57,7 +59,7 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
     [MethodImpl(MethodImplOptions.NoInlining)] // Its locals must not keep the old tree while a new one is written.
     private Plan? PlanChanges(BaseTree present, long mostChangedBytes)
     {
-        if (keeper.Tree is not { } known || present.Image.TimeMs - known.Image.TimeMs > LongestLife.TotalMilliseconds)
+        if (keeper.Tree is not { } known || IsOld(known, present))
             return null;
         LogPosition last = files.List().FirstOrDefault(snapshot => snapshot.Index < present.Header.Position.Index);
         return files.BaseOf(last) is { } used && used.Position == known.Header.Position
@@ -66,8 +68,14 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
                 : null;
     }
 
+    // The tree's clock also counts earlier processes. But it stands still after a wall clock has been set back.
+    private bool IsOld(BaseTree known, BaseTree present) =>
+        present.Image.TimeMs - known.Image.TimeMs > LongestLife.TotalMilliseconds
+        || time.GetElapsedTime(_usedSince) > LongestLife;
+
     private Plan PlanNewBase(BaseTree present)
     {
+        _usedSince = time.GetTimestamp();
         keeper.Forget();
         files.Bases.DistrustAll(); // Otherwise the names of all earlier bases would pile up.
         return new Plan(new BaseName(present.Header.Position, Copy: 0), present, Changes: null);
@@ -131,12 +139,17 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
             (header with { Link = new BaseLink(plan.Name, changesBytes) }).ToBytes();
     }
 
-    private void FreeRoom()
+    private void DeleteLeftBases()
+    {
+        files.Bases.DeleteUnlinked();
+        _mayHaveLeftBase = false;
+    }
+
+    private void FreeRoomAfterFailure()
     {
         try
         {
-            files.Bases.DeleteUnlinked();
-            _mayHaveLeftBase = false;
+            DeleteLeftBases();
         }
         catch (StorageException)
         {

@@ -132,7 +132,7 @@ internal sealed partial class SnapshotTaker(
         if (due.MostChangedBytes is { } most)
         {
             bytes = due.Bytes;
-            _linked ??= new LinkedSnapshotWriter(files, bases, IsOverAfterRest)
+            _linked ??= new LinkedSnapshotWriter(files, bases, time, IsOverAfterRest)
             {
                 Damaged = fault => Log.BaseDamaged(logger, fault),
             };

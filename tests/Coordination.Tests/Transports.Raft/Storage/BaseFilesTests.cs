@@ -4,6 +4,7 @@ using Coordination.Testing;
 using Coordination.Tests.Tree;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
+using Microsoft.Extensions.Time.Testing;
 using static Coordination.Tests.Transports.Raft.Storage.StorageWorld;
 
 namespace Coordination.Tests.Transports.Raft.Storage;
@@ -18,6 +19,7 @@ public sealed class BaseFilesTests : IDisposable
     private readonly Dictionary<long, UInt128> _digests = [];
     private readonly BaseKeeper _keeper = new();
     private readonly Orderer _tree = new();
+    private readonly FakeTimeProvider _time = new();
     private SimulatedDisk _disk = new(new SeededRandom(1));
     private DataDirectory? _directory;
     private WriteAheadLog? _log;
@@ -59,6 +61,20 @@ public sealed class BaseFilesTests : IDisposable
             Assert.Equal((2, 2), (CountWhole(), _disk.BaseNames().Length));
             Stop();
         }
+    }
+
+    // A later sync would succeed, and prove nothing.
+    [Fact]
+    public void A_failed_sync_before_a_left_base_is_deleted_ends_the_snapshot()
+    {
+        Start();
+        _disk.Create(new BaseName(new LogPosition(Index: 1, Term: 1), Copy: 1).Path).Dispose();
+        LogPosition position = Append();
+        _disk.Plan = (_disk.Steps + 1, DiskFault.Error);
+
+        StorageException failure = Assert.Throws<StorageException>(() => Write(position));
+
+        Assert.Equal("disk:snap failed.", failure.Message);
     }
 
     [Fact]
@@ -185,13 +201,27 @@ public sealed class BaseFilesTests : IDisposable
         Assert.Equal(index, Files.BaseOf(Log.Last)?.Position.Index);
     }
 
+    [Theory, InlineData(0, 2), InlineData(1, 3)]
+    public void A_base_also_ages_while_the_clock_of_the_tree_stands_still(int laterMs, long index)
+    {
+        Start();
+        Take("base");
+        _time.Advance(LinkedSnapshotWriter.LongestLife);
+        Take("base");
+        _time.Advance(LinkedSnapshotWriter.LongestLife + TimeSpan.FromMilliseconds(laterMs));
+
+        Take("changes");
+
+        Assert.Equal(index, Files.BaseOf(Log.Last)?.Position.Index);
+    }
+
     // Returns the newest snapshot that the log has noted.
     private LogPosition Start()
     {
         _directory = OpenMember(_disk);
         _log = WriteAheadLog.Open(_directory, out RecoveredLog recovered);
         _keeper.Drop();
-        _writer = new LinkedSnapshotWriter(Files, _keeper, () =>
+        _writer = new LinkedSnapshotWriter(Files, _keeper, _time, () =>
         {
             int trees = _disk.List("snap").Count(file => file.Contains(".base", StringComparison.Ordinal));
             _mostTrees = Math.Max(_mostTrees, trees);

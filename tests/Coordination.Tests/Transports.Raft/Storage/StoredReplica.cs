@@ -12,6 +12,7 @@ using Coordination.Tree.Commands;
 using Coordination.Tree.Security;
 using Coordination.Tree.Sessions;
 using Coordination.Tree.Snapshots;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.Transports.Raft.Storage;
 
@@ -197,7 +198,7 @@ internal sealed class StoredReplica
     {
         var keeper = new BaseKeeper();
         keeper.KeepUntil(long.MaxValue);
-        var writer = new LinkedSnapshotWriter(directory.Snapshots, keeper, static () => false);
+        var writer = new LinkedSnapshotWriter(directory.Snapshots, keeper, new FakeTimeProvider(), static () => false);
         Take();
         SessionId session = Open(replica: 2, remembersAnswers: true);
         Apply(new DeleteRequest("/b", Version: -1), session, xid: 1);

@@ -1,5 +1,7 @@
 using System.Runtime.CompilerServices;
+using Coordination.Internal;
 using Coordination.Raft;
+using Coordination.Transports.Raft.Internal;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Tree.Snapshots;
 
@@ -64,7 +66,7 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
         LogPosition last = files.List().FirstOrDefault(snapshot => snapshot.Index < present.Header.Position.Index);
         return files.BaseOf(last) is { } used && used.Position == known.Header.Position
             && TreeChanges.Find(known.Image, present.Image, mostChangedBytes) is { } changes
-                ? new Plan(used.OtherCopy, known, changes)
+                ? new Plan(PlantedBugs.IsOn(PlantedBaseBugs.SharesCopy) ? used : used.OtherCopy, known, changes)
                 : null;
     }
 
@@ -85,7 +87,7 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
     private bool IsStored(Plan plan)
     {
         if (plan.Changes is null || !files.List().Any(snapshot => files.BaseOf(snapshot) == plan.Name))
-            return false;
+            return plan.Changes is not null && PlantedBugs.IsOn(PlantedBaseBugs.AssumesCopy);
         if (FindFault(plan) is not { } fault)
             return true;
         if (!isOver()) // A cancelled check finds a fault too.
@@ -102,7 +104,7 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
             if (file is null || !SnapshotHeader.TryRead(file, out SnapshotHeader? header, out _)
                 || (header.Position, header.Cluster) != (plan.Tree.Header.Position, plan.Tree.Header.Cluster))
                 return $"{location} is missing, or has a wrong header.";
-            if (files.Bases.IsTrusted(plan.Name))
+            if (files.Bases.IsTrusted(plan.Name) || PlantedBugs.IsOn(PlantedBaseBugs.TrustsOldCopy))
                 return null;
             if (SnapshotCheck.FindFault(file, isOver) is { } fault)
                 return $"{location} is damaged: {fault}";

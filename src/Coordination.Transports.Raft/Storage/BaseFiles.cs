@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using Coordination.Internal;
 using Coordination.Raft;
+using Coordination.Transports.Raft.Internal;
 
 namespace Coordination.Transports.Raft.Storage;
 
@@ -77,11 +79,14 @@ internal sealed class BaseFiles(IStorage storage)
         }
     }
 
+    private static string NewestOf(IReadOnlyList<string> files) =>
+        files.MaxBy(static file => SnapshotFiles.Parse(file)?.Index) ?? "";
+
     // If a snapshot's header cannot be read, it may need any base.
     private List<BaseName> FindUnlinked(IReadOnlyList<string> files)
     {
         List<BaseName> unlinked = [.. files.Select(BaseName.Parse).OfType<BaseName>().Where(name => name != _held)];
-        foreach (string file in files)
+        foreach (string file in PlantedBugs.IsOn(PlantedBaseBugs.KeepsOneBase) ? [NewestOf(files)] : files)
         {
             if (unlinked.Count == 0 || SnapshotFiles.Parse(file) is null)
                 continue;

@@ -38,24 +38,35 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
     public bool TryWrite(BaseTree present, long mostChangedBytes)
     {
         Plan plan = PlanChanges(present, mostChangedBytes) ?? PlanNewBase(present);
-        bool isWritten = false;
         if (_mayHaveLeftBase)
             DeleteLeftBases();
+        try
+        {
+            if (!TryWrite(present.Header, plan))
+                return false;
+        }
+        catch (Exception error) when (SnapshotShortages.Of(error) != SnapshotShortage.None)
+        {
+            FreeRoomAfterShortage();
+            throw;
+        }
+
+        if (plan.Changes is null)
+            keeper.Offer(present);
+        return true;
+    }
+
+    private bool TryWrite(SnapshotHeader header, Plan plan)
+    {
         files.Bases.Hold(plan.Name);
         try
         {
-            isWritten = (IsStored(plan) || TryWriteBase(plan)) && TryWriteLink(present.Header, plan);
+            return (IsStored(plan) || TryWriteBase(plan)) && TryWriteLink(header, plan);
         }
         finally
         {
             files.Bases.Hold(null);
-            if (!isWritten)
-                FreeRoomAfterFailure();
         }
-
-        if (isWritten && plan.Changes is null)
-            keeper.Offer(present);
-        return isWritten;
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)] // Its locals must not keep the old tree while a new one is written.
@@ -86,8 +97,10 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
     // A copy without a snapshot may be one whose name is not durable.
     private bool IsStored(Plan plan)
     {
+        if (PlantedBugs.IsOn(PlantedBaseBugs.AssumesCopy))
+            return plan.Changes is not null;
         if (plan.Changes is null || !files.List().Any(snapshot => files.BaseOf(snapshot) == plan.Name))
-            return plan.Changes is not null && PlantedBugs.IsOn(PlantedBaseBugs.AssumesCopy);
+            return false;
         if (FindFault(plan) is not { } fault)
             return true;
         if (!isOver()) // A cancelled check finds a fault too.
@@ -104,12 +117,9 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
             if (file is null || !SnapshotHeader.TryRead(file, out SnapshotHeader? header, out _)
                 || (header.Position, header.Cluster) != (plan.Tree.Header.Position, plan.Tree.Header.Cluster))
                 return $"{location} is missing, or has a wrong header.";
-            if (files.Bases.IsTrusted(plan.Name) || PlantedBugs.IsOn(PlantedBaseBugs.TrustsOldCopy))
-                return null;
-            if (SnapshotCheck.FindFault(file, isOver) is { } fault)
-                return $"{location} is damaged: {fault}";
-            files.Bases.Trust(plan.Name);
-            return null;
+            return files.Bases.CheckOnce(plan.Name, () => SnapshotCheck.FindFault(file, isOver)) is { } fault
+                ? $"{location} is damaged: {fault}"
+                : null;
         }
         catch (StorageException error) when (error.Fault == StorageFault.Failed && !error.LacksHandles)
         {
@@ -147,15 +157,15 @@ internal sealed class LinkedSnapshotWriter(SnapshotFiles files, BaseKeeper keepe
         _mayHaveLeftBase = false;
     }
 
-    private void FreeRoomAfterFailure()
+    private void FreeRoomAfterShortage()
     {
         try
         {
             DeleteLeftBases();
         }
-        catch (StorageException)
+        catch (StorageException error) when (SnapshotShortages.Of(error) != SnapshotShortage.None)
         {
-            _mayHaveLeftBase = true; // The error would hide one that has ended the writing.
+            _mayHaveLeftBase = true; // The first shortage is the one to report.
         }
     }
 

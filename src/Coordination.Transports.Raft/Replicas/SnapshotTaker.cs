@@ -98,7 +98,7 @@ internal sealed partial class SnapshotTaker(
                 isWritten = TryWrite(due, out bytes);
                 _shortage = SnapshotShortage.None;
             }
-            catch (Exception error) when (ShortageOf(error) is var shortage and not SnapshotShortage.None)
+            catch (Exception error) when (SnapshotShortages.Of(error) is var shortage and not SnapshotShortage.None)
             {
                 if (shortage == SnapshotShortage.Room)
                     Volatile.Write(ref _tooFewBytes, MeasureTooFewBytes(due.Bytes));
@@ -117,14 +117,6 @@ internal sealed partial class SnapshotTaker(
             written(due.Header, bytes); // Last, because it may start the next snapshot at once.
         }
     }
-
-    private static SnapshotShortage ShortageOf(Exception error) => error switch
-    {
-        StorageException { Fault: StorageFault.Full } => SnapshotShortage.Room,
-        StorageException { LacksHandles: true } => SnapshotShortage.Handles,
-        OutOfMemoryException => SnapshotShortage.Memory,
-        _ => SnapshotShortage.None,
-    };
 
     private bool TryWrite(in DueSnapshot due, out long bytes)
     {

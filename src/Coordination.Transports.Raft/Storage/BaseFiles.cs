@@ -16,12 +16,30 @@ internal sealed class BaseFiles(IStorage storage)
     private readonly ConcurrentDictionary<BaseName, bool> _trusted = [];
     private BaseName? _held;
 
-    /// <summary>Whether this process has written or checked a base, and has found no damage since then.</summary>
-    public bool IsTrusted(BaseName name) => _trusted.ContainsKey(name);
-
+    /// <summary>Notes that this process has just written a base, so it needs no check.</summary>
     public void Trust(BaseName name) => _trusted[name] = true;
 
-    /// <summary>Has each base checked again before its next use. A damaged snapshot may not tell its base.</summary>
+    /// <summary>Returns the fault of a base; null if it has none, or if it is trusted. One thread calls it.</summary>
+    public string? CheckOnce(BaseName name, Func<string?> findFault)
+    {
+        // The trust comes first, so that damage which another thread finds during the check still ends it.
+        if (!_trusted.TryAdd(name, true) || PlantedBugs.IsOn(PlantedBaseBugs.TrustsOldCopy))
+            return null;
+        bool isSound = false;
+        try
+        {
+            string? fault = findFault();
+            isSound = fault is null;
+            return fault;
+        }
+        finally
+        {
+            if (!isSound)
+                _trusted.TryRemove(name, out _);
+        }
+    }
+
+    /// <summary>Has each base checked again before its next use. That of a damaged snapshot can be unknown.</summary>
     public void DistrustAll() => _trusted.Clear();
 
     /// <summary>Keeps a base until the next call, as an unfinished snapshot is to link to it; null for none.</summary>
@@ -45,7 +63,7 @@ internal sealed class BaseFiles(IStorage storage)
     public void DeleteUnlinked()
     {
         lock (_gate)
-            FindUnlinked(storage.List(SnapshotFiles.Directory)).ForEach(name => storage.Delete(name.Path));
+            FindUnlinked(storage.List(SnapshotFiles.Directory)).ForEach(name => storage.DeleteUnlessOpen(name.Path));
     }
 
     /// <summary>Deletes the bases that no snapshot needs, if they are older than the oldest kept snapshot.</summary>
@@ -79,14 +97,13 @@ internal sealed class BaseFiles(IStorage storage)
         }
     }
 
-    private static string NewestOf(IReadOnlyList<string> files) =>
-        files.MaxBy(static file => SnapshotFiles.Parse(file)?.Index) ?? "";
-
     // If a snapshot's header cannot be read, it may need any base.
     private List<BaseName> FindUnlinked(IReadOnlyList<string> files)
     {
         List<BaseName> unlinked = [.. files.Select(BaseName.Parse).OfType<BaseName>().Where(name => name != _held)];
-        foreach (string file in PlantedBugs.IsOn(PlantedBaseBugs.KeepsOneBase) ? [NewestOf(files)] : files)
+        if (PlantedBugs.IsOn(PlantedBaseBugs.KeepsOneBase))
+            files = [.. files.OrderBy(static file => SnapshotFiles.Parse(file)?.Index).TakeLast(1)];
+        foreach (string file in files)
         {
             if (unlinked.Count == 0 || SnapshotFiles.Parse(file) is null)
                 continue;

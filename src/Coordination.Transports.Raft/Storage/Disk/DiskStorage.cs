@@ -106,7 +106,7 @@ internal sealed class DiskStorage(string root) : IStorage
 
                 if (file is not null)
                     held.Add(file);
-                DeleteUnlessOpen(name);
+                this.DeleteUnlessOpen(name);
             }
 
             foreach (string directory in names.Select(name => Path.GetDirectoryName(name) ?? "").Distinct())
@@ -199,18 +199,6 @@ internal sealed class DiskStorage(string root) : IStorage
         else
             Directory.CreateDirectory(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         Posix.SyncDirectory(parent);
-    }
-
-    private void DeleteUnlessOpen(string name)
-    {
-        try
-        {
-            Delete(name);
-        }
-        catch (StorageException error) when (DiskError.IsOpenElsewhere(error))
-        {
-            // A backup program or a scanner reads it. The next snapshot finds the file again.
-        }
     }
 
     private SafeFileHandle? TryOpen(string name)

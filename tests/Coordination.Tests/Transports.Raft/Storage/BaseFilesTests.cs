@@ -78,6 +78,43 @@ public sealed class BaseFilesTests : IDisposable
     }
 
     [Fact]
+    public void A_failed_sync_after_a_shortage_is_not_taken_for_the_shortage()
+    {
+        Start();
+        Take("base");
+        _beforeChunk = () =>
+        {
+            if (_disk.BaseNames().Length < 2)
+                return;
+            _disk.Plan = (_disk.Steps + 2, DiskFault.Error); // The unfinished snapshot is deleted first.
+            throw new InsufficientMemoryException();
+        };
+
+        StorageException failure = Assert.Throws<StorageException>(() => Take("changes"));
+
+        Assert.Equal("disk:snap failed.", failure.Message);
+    }
+
+    [Fact]
+    public void Damage_that_another_thread_finds_during_a_check_brings_another_check()
+    {
+        Start();
+        Take("base", "changes");
+        Files.Bases.DistrustAll();
+        _beforeChunk = () =>
+        {
+            Files.Bases.DistrustAll();
+            _beforeChunk = null;
+        };
+        Take("changes");
+        Damage(Log.Last);
+
+        Take("changes", "changes");
+
+        Assert.Equal(2, CountWhole());
+    }
+
+    [Fact]
     public void A_change_of_the_base_needs_room_for_three()
     {
         Start();

@@ -29,43 +29,22 @@ internal sealed class LargeTree : IAsyncDisposable
     public string Report => $"Seen on the disks: {CountSeen(".snap")} snapshots, {CountSeen("-0.base")} bases, "
         + $"{CountSeen("-1.base")} second copies.";
 
-    /// <summary>Creates the znodes, and changes them until each replica has stored a snapshot of changes.</summary>
+    /// <summary>Creates the znodes, and changes them until each replica has the second copy of a base.</summary>
     public static async Task<LargeTree> CreateAsync(ReplicaCluster cluster, int seed)
     {
         var tree = new LargeTree(cluster, await ClusterWork.ConnectAsync(cluster.ConnectString), seed);
-        await ClusterWork.InsistAsync(async () => await tree._client.EnsurePathAsync(Root));
-        await ForAllAsync(tree.CreateAsync);
-        await Pace.WaitUntilAsync(
-            async () =>
-            {
-                for (int i = 0; i < MostAtOnce; i++)
-                    await tree.SetAsync(i % HotZnodes);
-                tree.LookAtDisks();
-                return cluster.Replicas.All(static replica => replica.Disk.FindSnapshotFiles("*-1.base").Length > 0);
-            },
-            "A replica writes no second copy of a base.");
+        await tree.FillAsync().WaitAsync(2 * Pace.Patience, TimeProvider.System);
         return tree;
     }
 
     /// <summary>Changes the tree until a task has ended. Then every replica must have each write.</summary>
     public async Task ChangeDuringAsync(Task faults)
     {
-        for (int writes = 1; !faults.IsCompleted; writes++)
-        {
-            bool isCold = writes % WritesPerColdWrite == 0;
-            await SetAsync(_random.Next(isCold ? Znodes : HotZnodes));
-            if (isCold)
-                LookAtDisks();
-            await Pace.WaitAsync(Pause);
-        }
-
-        await faults;
+        Task changing = ChangeUntilAsync(faults);
+        await faults; // First, because the writer waits for ever if no replica comes back.
+        await changing.WaitAsync(Pace.Patience, TimeProvider.System);
         foreach (ReplicaProcess replica in _cluster.Replicas)
-        {
-            await using CoordinationClient reader = await ClusterWork.ConnectAsync(replica.ConnectString);
-            await ClusterWork.InsistAsync(async () => await reader.SyncAsync(Root));
-            await ForAllAsync(number => CheckAsync(reader, number));
-        }
+            await CheckAsync(replica).WaitAsync(Pace.Patience, TimeProvider.System);
     }
 
     public ValueTask DisposeAsync() => _client.DisposeAsync();
@@ -85,10 +64,37 @@ internal sealed class LargeTree : IAsyncDisposable
             await Task.WhenAll(numbers.Select(number => ClusterWork.InsistAsync(() => request(number))));
     }
 
+    private async Task FillAsync()
+    {
+        await ClusterWork.InsistAsync(async () => await _client.EnsurePathAsync(Root));
+        await ForAllAsync(CreateAsync);
+        await Pace.WaitUntilAsync(
+            async () =>
+            {
+                for (int i = 0; i < MostAtOnce; i++)
+                    await SetAsync(i % HotZnodes);
+                LookAtDisks();
+                return _cluster.Replicas.All(static replica => replica.Disk.FindSnapshotFiles("*-1.base").Length > 0);
+            },
+            "A replica writes no second copy of a base.");
+    }
+
     private async Task CreateAsync(int number)
     {
         if (await _client.ExistsAsync(PathOf(number)) is null)
             await _client.CreateAsync(PathOf(number), DataOf(number, version: 0));
+    }
+
+    private async Task ChangeUntilAsync(Task end)
+    {
+        for (int writes = 1; !end.IsCompleted; writes++)
+        {
+            bool isCold = writes % WritesPerColdWrite == 0;
+            await SetAsync(_random.Next(isCold ? Znodes : HotZnodes));
+            if (isCold)
+                LookAtDisks();
+            await Pace.WaitAsync(Pause);
+        }
     }
 
     // The version makes a repetition harmless. A refusal is right only if an earlier attempt has succeeded.
@@ -108,6 +114,13 @@ internal sealed class LargeTree : IAsyncDisposable
                 Assert.True(attempts > 1, $"{PathOf(number)} does not have version {version}.");
             }
         });
+    }
+
+    private async Task CheckAsync(ReplicaProcess replica)
+    {
+        await using CoordinationClient reader = await ClusterWork.ConnectAsync(replica.ConnectString);
+        await ClusterWork.InsistAsync(async () => await reader.SyncAsync(Root));
+        await ForAllAsync(number => CheckAsync(reader, number));
     }
 
     private async Task CheckAsync(CoordinationClient reader, int number)

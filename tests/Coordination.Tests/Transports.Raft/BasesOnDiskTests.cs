@@ -15,6 +15,7 @@ public sealed class BasesOnDiskTests : IDisposable
     public async Task Every_start_has_all_writes_while_bases_replace_each_other()
     {
         const int Starts = 4;
+        const int MostSets = 200_000;
         var files = new SnapshotFiles(new DiskStorage(_directory));
         long lastBase = 0;
         int sets = 0;
@@ -36,7 +37,11 @@ public sealed class BasesOnDiskTests : IDisposable
 
             // Only a snapshot with changes has the second copy.
             for (; NewestBase() is not { Copy: 1, Position.Index: var index } || index <= lastBase; sets++)
+            {
+                Assert.True(sets < MostSets, "No snapshot uses a second copy.");
                 await client.SetAsync("/0", new byte[LinkedWorld.DataBytes]);
+            }
+
             lastBase = files.List()[0].Index;
         }
 

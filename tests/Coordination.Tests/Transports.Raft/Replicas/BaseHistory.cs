@@ -7,7 +7,7 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 
 /// <summary>
 /// The life of a replica whose snapshots have bases. It ends at drawn operations of its disk, beside a model of its
-/// tree. After each end, its directory must also open with any one snapshot or base damaged.
+/// tree. After each end, its directory must also open with any one snapshot or base damaged, unless one is already.
 /// </summary>
 internal sealed class BaseHistory
 {
@@ -19,27 +19,32 @@ internal sealed class BaseHistory
     private static readonly SnapshotPolicy Policy =
         new(Entries: 10, EntriesKept: 3) { LeastBaseBytes = 0, ShareOfChanges = 0.4 };
 
-    private readonly Simulation _simulation;
+    private readonly Coordination.Testing.Simulation _simulation;
     private readonly SeededRandom _random;
     private readonly ReplicaUnderTest _machine;
-    private readonly SortedDictionary<string, int> _versions = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, Content> _model = new(StringComparer.Ordinal);
     private SimulatedFile? _rotten;
+    private int _writes;
     private bool _isOver;
 
-    private BaseHistory(Simulation simulation)
+    private BaseHistory(Coordination.Testing.Simulation simulation)
     {
         (_simulation, _random) = (simulation, simulation.Random.Fork("history"));
         _machine = MachineWith(new SimulatedDisk(_random.Fork("disk")));
     }
 
-    public static Task LiveAsync(Simulation simulation) => new BaseHistory(simulation).LiveAsync();
+    public static Task LiveAsync(Coordination.Testing.Simulation simulation) => new BaseHistory(simulation).LiveAsync();
 
-    private static async Task<KeyValuePair<string, int>[]> ReadVersionsAsync(CoordinationClient client)
+    private static async Task<Content[]> ReadAsync(CoordinationClient client)
     {
-        var versions = new SortedDictionary<string, int>(StringComparer.Ordinal);
-        foreach (string name in (await client.GetChildrenAsync("/tree")).Names)
-            versions[name] = (await client.GetAsync($"/tree/{name}")).Stat.Version;
-        return [.. versions];
+        List<Content> found = [];
+        foreach (string name in (await client.GetChildrenAsync("/tree")).Names.Order(StringComparer.Ordinal))
+        {
+            ZNode znode = await client.GetAsync($"/tree/{name}");
+            found.Add(new Content(name, znode.Stat.Version, BitConverter.ToInt32(znode.Data.Span)));
+        }
+
+        return [.. found];
     }
 
     private async Task LiveAsync()
@@ -53,7 +58,7 @@ internal sealed class BaseHistory
 
         for (int crash = 0; crash < Crashes; crash++)
         {
-            await replica.CrashAsync(mostSteps: 150);
+            await await Task.WhenAny(writing, replica.CrashAsync(mostSteps: 150)); // The writer ends only by an error.
             if (!_machine.Disk.Files.Values.Contains(_rotten))
                 await LoseEachFileAsync();
             if (_random.Chance(0.3))
@@ -63,8 +68,9 @@ internal sealed class BaseHistory
 
         _isOver = true;
         await writing;
-        Assert.Equal([.. _versions], await ReadVersionsAsync(client));
-        Assert.DoesNotContain(_machine.Log.Lines, line => line.Id == EventIds.SnapshotLeftOut);
+        Assert.Equal(_model.Values, await ReadAsync(client));
+        if (_machine.Log.Lines.FirstOrDefault(line => line.Id == EventIds.SnapshotLeftOut).Text is { } warning)
+            Assert.Fail(warning);
     }
 
     private async Task KeepWritingAsync(CoordinationClient client)
@@ -73,9 +79,9 @@ internal sealed class BaseHistory
         {
             (int step, DiskFault fault) = _machine.Disk.Plan;
             if (fault != DiskFault.None && _machine.Disk.Steps > step + MostStepsAfterFault)
-                _simulation.Fail($"The replica goes on after this fault of its disk: {fault}.");
+                Assert.Fail($"The replica goes on after this fault of its disk: {fault}.");
             string name = _random.Chance(0.7) ? "0" : $"{_random.Next(Znodes)}";
-            if (_random.Chance(0.2) && _versions.Remove(name))
+            if (_random.Chance(0.2) && _model.Remove(name))
                 await client.DeleteAsync($"/tree/{name}");
             else
                 await WriteAsync(client, name);
@@ -84,16 +90,18 @@ internal sealed class BaseHistory
 
     private async Task WriteAsync(CoordinationClient client, string name)
     {
-        byte[] data = new byte[200];
-        if (_versions.TryAdd(name, 0))
-            await client.CreateAsync($"/tree/{name}", data);
+        byte[] data = [.. BitConverter.GetBytes(++_writes), .. new byte[200]];
+        int? version = _model.GetValueOrDefault(name)?.Version;
+        _model[name] = new Content(name, (version + 1) ?? 0, _writes);
+        if (version is { } known)
+            await client.SetAsync($"/tree/{name}", data, known);
         else
-            await client.SetAsync($"/tree/{name}", data, _versions[name]++);
+            await client.CreateAsync($"/tree/{name}", data);
     }
 
     private async Task LoseEachFileAsync()
     {
-        KeyValuePair<string, int>[] whole = await OpenAsync(_machine.Disk.Copy());
+        Content[] whole = await OpenAsync(_machine.Disk.Copy());
         foreach (string name in _machine.Disk.SnapshotNames().Concat(_machine.Disk.BaseNames()))
         {
             SimulatedDisk copy = _machine.Disk.Copy();
@@ -112,11 +120,11 @@ internal sealed class BaseHistory
 
     private void Flip(SimulatedFile file) => file.Flip(_random.Next(8 * file.Length));
 
-    private async Task<KeyValuePair<string, int>[]> OpenAsync(SimulatedDisk disk)
+    private async Task<Content[]> OpenAsync(SimulatedDisk disk)
     {
         await using RunningReplica replica = MachineWith(disk).Start();
         await using CoordinationClient client = await _simulation.ConnectAsync(replica);
-        return await ReadVersionsAsync(client);
+        return await ReadAsync(client);
     }
 
     private ReplicaUnderTest MachineWith(SimulatedDisk disk) => new(_simulation)
@@ -124,4 +132,7 @@ internal sealed class BaseHistory
         Disk = disk,
         Configure = static options => (options.Snapshots, options.RefuseDamagedSnapshot) = (Policy, false),
     };
+
+    /// <summary>A znode, with the number of the write that has set its data.</summary>
+    private sealed record Content(string Name, int Version, int Write);
 }

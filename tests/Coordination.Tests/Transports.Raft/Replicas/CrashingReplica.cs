@@ -6,7 +6,8 @@ using Coordination.Work;
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
 /// <summary>A replica that ends at drawn operations of its disk. Its clients go on at the next start.</summary>
-internal sealed class CrashingReplica(Simulation simulation, ReplicaUnderTest machine) : ITransport, IAsyncDisposable
+internal sealed class CrashingReplica(Coordination.Testing.Simulation simulation, ReplicaUnderTest machine)
+    : ITransport, IAsyncDisposable
 {
     private static readonly DiskFault[] Faults =
         [DiskFault.Stop, DiskFault.Error, DiskFault.Full, DiskFault.ReadOnly];

@@ -1,4 +1,3 @@
-using Coordination.Testing;
 using Coordination.Transports.Raft.Replicas;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -7,7 +6,8 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 internal static class ReplicaClients
 {
     /// <summary>Connects a client in the replica's process, on virtual time.</summary>
-    public static ValueTask<CoordinationClient> ConnectAsync(this Simulation simulation, RunningReplica replica) =>
+    public static ValueTask<CoordinationClient> ConnectAsync(
+        this Coordination.Testing.Simulation simulation, RunningReplica replica) =>
         CoordinationClient.ConnectAsync(
             new ReplicaTransport(replica.Ensemble),
             new CoordinationClientOptions { TimeProvider = simulation.TimeProvider, Random = simulation.Random });

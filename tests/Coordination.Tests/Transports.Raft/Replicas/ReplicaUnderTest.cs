@@ -15,7 +15,8 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 /// <param name="id">Its number.</param>
 /// <param name="time">Its machine's clock.</param>
 /// <param name="life">Which one it is of those that have had this number.</param>
-internal sealed class ReplicaUnderTest(Simulation simulation, byte id = 1, TimeProvider? time = null, int life = 0)
+internal sealed class ReplicaUnderTest(
+    Coordination.Testing.Simulation simulation, byte id = 1, TimeProvider? time = null, int life = 0)
 {
     private readonly TimeProvider _time = time ?? simulation.TimeProvider;
     private readonly SeededRandom _random = simulation.Random.Fork(

@@ -1,6 +1,5 @@
 // One address for all live instances of a service. One dies, another one drains, and the clients go on.
 //   dotnet run --project samples/LoadBalancer [-- 10.0.0.100:80]
-using System.Net;
 using System.Net.Sockets;
 using Coordination;
 using Coordination.Recipes.Naming;
@@ -12,23 +11,24 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 string address = args.FirstOrDefault() ?? "127.0.0.1:0"; // Or the virtual IP, and the port of the service.
-if (!IPEndPoint.TryParse(address, out IPEndPoint? endPoint)
-    || !address.EndsWith($":{endPoint.Port}", StringComparison.Ordinal))
-{
-    Console.Error.WriteLine($"'{address}' is no address such as 10.0.0.100:80.");
-    return 2;
-}
-
 HostApplicationBuilder builder = Host.CreateApplicationBuilder();
 builder.Logging.SetMinimumLevel(LogLevel.Critical);
 
-builder.AddCoordination(c => c.UseInMemory());
-builder.Services.AddTcpBalancer(address, options =>
+try
 {
-    options.Service = "greetings";
-    options.Strategy = BalancingStrategy.LeastConnections;
-    options.Check = server => new TcpCheck(server.Host, server.Port) { Interval = TimeSpan.FromSeconds(0.5) };
-});
+    builder.AddCoordination(c => c.UseInMemory());
+    builder.Services.AddTcpBalancer(address, options =>
+    {
+        options.Service = "greetings";
+        options.Strategy = BalancingStrategy.LeastConnections;
+        options.Check = server => new TcpCheck(server.Host, server.Port) { Interval = TimeSpan.FromSeconds(0.5) };
+    });
+}
+catch (ArgumentException error)
+{
+    Console.Error.WriteLine(error.Message);
+    return 2;
+}
 
 using IHost host = builder.Build();
 try

@@ -22,12 +22,13 @@ public sealed class LoadBalancerTests
             run.Lines);
     }
 
-    [Theory, InlineData("--help"), InlineData("127.0.0.1"), InlineData("::1")]
+    [Theory, InlineData("--help"), InlineData("127.0.0.1"), InlineData("::1"), InlineData("::0")]
     public async Task A_wrong_address_is_named(string address)
     {
         SampleRun run = await SampleRun.OfAsync("LoadBalancer", TestContext.Current.CancellationToken, address);
 
-        Assert.Equal((2, $"'{address}' is no address such as 10.0.0.100:80."), (run.ExitCode, run.Errors.TrimEnd()));
+        string message = $"'{address}' is no address such as 10.0.0.100:80. (Parameter 'address')";
+        Assert.Equal((2, message), (run.ExitCode, run.Errors.TrimEnd()));
     }
 
     [Fact]

@@ -100,7 +100,7 @@ internal sealed class FaultyDisk
         Array.ForEach(_kept.GetFileSystemInfos(), static file => file.Delete());
     }
 
-    /// <summary>Returns the paths of the snapshots and bases whose names have a pattern.</summary>
+    /// <summary>Lists the files in <c>snap</c> that match a pattern.</summary>
     public string[] FindSnapshotFiles(string pattern)
     {
         try

@@ -2,7 +2,7 @@ namespace Coordination.Interop.Tests.Replicas;
 
 /// <summary>
 /// A tree that is large enough for bases, and a client that keeps changing it. Most writes go to a few large znodes,
-/// so snapshots of changes follow each other quickly. The others ask for a new base after about three snapshots.
+/// so snapshots of changes follow each other quickly. The others ask for a new base after two or three snapshots.
 /// </summary>
 internal sealed class LargeTree : IAsyncDisposable
 {

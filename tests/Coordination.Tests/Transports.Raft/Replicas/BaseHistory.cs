@@ -6,8 +6,8 @@ using Coordination.Transports.Raft.Storage;
 namespace Coordination.Tests.Transports.Raft.Replicas;
 
 /// <summary>
-/// The life of a replica whose snapshots have bases. It ends at drawn operations of its disk, beside a model of its
-/// tree. After each end, its directory must also open with any one snapshot or base damaged, unless one is already.
+/// Crashes a replica with bases again and again, and compares its tree with a model. After each crash, its directory
+/// must also open with any one snapshot or base damaged, unless one is already.
 /// </summary>
 internal sealed class BaseHistory
 {
@@ -15,7 +15,7 @@ internal sealed class BaseHistory
     private const int Znodes = 24;
     private const int MostStepsAfterFault = 10_000; // On a full disk, it goes on until its segment ends.
 
-    // About every third snapshot has a new base.
+    // The share lets some snapshots keep their base, and makes others write a new one.
     private static readonly SnapshotPolicy Policy =
         new(Entries: 10, EntriesKept: 3) { LeastBaseBytes = 0, ShareOfChanges = 0.4 };
 
@@ -113,6 +113,8 @@ internal sealed class BaseHistory
     // No start reads this file. So the replica must notice the damage before a new snapshot builds on it.
     private void DamageOlderBase()
     {
+        // Otherwise a power cut could undo the newest snapshot's name, and the damaged base would be the newest.
+        _machine.Disk.SyncDirectory(SnapshotFiles.Directory);
         var files = new SnapshotFiles(_machine.Disk);
         if (files.List().Select(files.BaseOf).ToArray() is [var newest, { } older, ..] && older != newest)
             Flip(_rotten = _machine.Disk.Files[older.Path]);

@@ -28,7 +28,7 @@ internal static class ComingRequests
         {
             if (logged.Command.Body is SetDataRequest set)
                 ahead.Add(set.Path.Value);
-            else if (logged.Command.Body is ReplayedSet replayed)
+            else if (logged.Command.Body is ReusedSet replayed)
                 ahead.Add(replayed.Path);
         }
 

@@ -12,7 +12,7 @@ internal static class CommandEntry
     /// <summary>Returns the command without its zxid. Its time is that of the leader that has taken it.</summary>
     /// <remarks>The callers and the set are those of <see cref="CommandCodec.TryRead"/>.</remarks>
     /// <exception cref="StorageException">A later version wrote the entry.</exception>
-    public static Command Read(in Entry entry, CallerCodec callers, out EntryOrigin origin, ReplayedSet? set = null)
+    public static Command Read(in Entry entry, CallerCodec callers, out EntryOrigin origin, ReusedSet? set = null)
     {
         string? fault = "its origin is of an unknown version";
         return EntryOrigin.TryRead(entry.Payload.Span, out origin)

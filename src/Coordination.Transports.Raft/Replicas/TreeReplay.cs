@@ -21,7 +21,7 @@ internal sealed class TreeReplay(RestoredTree restored)
     public const int MostAtOnce = 64;
 
     private readonly CallerCodec _callers = new();
-    private readonly ReplayedSet[] _sets = [.. Enumerable.Range(0, MostAtOnce).Select(static _ => new ReplayedSet())];
+    private readonly ReusedSet[] _sets = [.. Enumerable.Range(0, MostAtOnce).Select(static _ => new ReusedSet())];
     private readonly List<LoggedCommand> _decoded = [];
     private readonly List<Change> _changes = [];
     private readonly List<Membership> _earlierMembers = [.. restored.EarlierMembers];

@@ -36,7 +36,7 @@ internal static class CommandCodec
     /// <param name="set">An object that becomes the body of most sets; null for a request of their own.</param>
     public static bool TryRead(
         ReadOnlyMemory<byte> record, out Command command, [NotNullWhen(false)] out string? fault,
-        CallerCodec? callers = null, ReplayedSet? set = null)
+        CallerCodec? callers = null, ReusedSet? set = null)
     {
         var from = new RecordReader(record.Span);
         byte version = from.Byte();

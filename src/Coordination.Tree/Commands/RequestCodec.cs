@@ -98,7 +98,7 @@ internal static class RequestCodec
     /// Decodes a set into an object that is used again. Its path must be valid ASCII of at most 127 bytes. Otherwise it
     /// returns false, and reads nothing. The first two parameters are those of <see cref="Read"/>.
     /// </summary>
-    public static bool TryReadSet(ref RecordReader from, ReadOnlyMemory<byte> record, ReplayedSet into)
+    public static bool TryReadSet(ref RecordReader from, ReadOnlyMemory<byte> record, ReusedSet into)
     {
         if (record.Span[from.Position..] is not [SetData, < 0x80 and var length, .. var rest]
             || rest.Length < length || !into.TrySetPath(rest[..length]))

@@ -30,7 +30,7 @@ internal static class DataUpdate
     /// <summary>Changes the tree in the same way, but reports nothing, and answers only if it is told to.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)] // As above.
     public static ErrorCode Replay(
-        TreeState tree, in WriteContext context, ReplayedSet set, bool isAnswered, out Response? answer)
+        TreeState tree, in WriteContext context, ReusedSet set, bool isAnswered, out Response? answer)
     {
         answer = null;
         if (tree.Store.Find(set.Path, out int slot) is not { } znode)

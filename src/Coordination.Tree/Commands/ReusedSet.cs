@@ -9,7 +9,7 @@ namespace Coordination.Tree.Commands;
 /// answer only if its session keeps one. The object is used again, so such a set allocates nothing.
 /// </summary>
 /// <remarks>Sets are the fastest writes, so they make the longest logs: a start may find 4,000,000 of them.</remarks>
-internal sealed class ReplayedSet : IRequest
+internal sealed class ReusedSet : IRequest
 {
     private char[] _path = [];
     private int _pathLength;

@@ -11,14 +11,14 @@ using Coordination.Tree.Snapshots;
 namespace Coordination.Tests.Tree.Commands;
 
 /// <summary>A replayed set leaves the same state as the request from which it comes.</summary>
-public sealed class ReplayedSetTests
+public sealed class ReusedSetTests
 {
-    private readonly ReplayedSet _set = new();
+    private readonly ReusedSet _set = new();
 
     [Fact]
     public void The_snapshots_are_the_same_with_all_kept_answers() => Cases.ForAll(100, (int seed) =>
     {
-        var (tree, twin, set) = (new ZnodeTree(), new ZnodeTree(), new ReplayedSet());
+        var (tree, twin, set) = (new ZnodeTree(), new ZnodeTree(), new ReusedSet());
         var commands = new RandomCommands(seed);
         commands.Run(tree, 200); // Only these open the sessions of later commands.
         new RandomCommands(seed).Run(twin, 200);

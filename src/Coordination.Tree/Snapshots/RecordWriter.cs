@@ -48,6 +48,16 @@ internal sealed class RecordWriter(int capacity = 4 << 10)
 
     public void Text(ReadOnlySpan<char> text)
     {
+        // Nearly every text is short and in ASCII. Then its length is known, and one pass is enough.
+        if (text.Length < 0x80)
+        {
+            Span<byte> room = Reserve(1 + text.Length);
+            room[0] = (byte)text.Length;
+            if (Ascii.FromUtf16(text, room[1..], out _) == OperationStatus.Done)
+                return;
+            _end -= room.Length;
+        }
+
         int length = Encoding.UTF8.GetByteCount(text);
         Number(length);
         Encoding.UTF8.GetBytes(text, Reserve(length));

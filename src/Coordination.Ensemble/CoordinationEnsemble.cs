@@ -320,17 +320,11 @@ public sealed partial class CoordinationEnsemble : IAsyncDisposable
             if (!_state.MayAnswer && HasOrigin(batch))
                 _state.MayServeOrLetGo(); // The process may have stood still since the requests came.
             ComingRequests.Tell(_state.Tree, batch);
-            foreach (LoggedCommand logged in batch)
+            foreach (ref readonly LoggedCommand logged in batch)
             {
                 Answer<Response> answer = _state.Apply(logged.Command);
                 if (logged.Origin is LoggedWrite write)
-                {
-                    Answer<Response> told = answer.Code == ErrorCode.Ok
-                        ? answer
-                        : answer with { Body = write.Connection.Explain(answer, logged.Command.Body) };
-                    write.Connection.Requests.OnDecided(write, told);
-                }
-
+                    write.OnApplied(logged.Command.Body, answer);
                 _state.Sessions.OnApplied(logged.Command, answer, logged.Origin as EnsembleConnection);
             }
 

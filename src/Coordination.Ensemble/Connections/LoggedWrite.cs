@@ -1,5 +1,6 @@
 using Coordination.Requests;
 using Coordination.Transports;
+using Coordination.Tree.Commands;
 
 namespace Coordination.Ensemble.Connections;
 
@@ -19,6 +20,15 @@ internal sealed class LoggedWrite(EnsembleConnection connection, int xid, bool e
 
     public override bool IsReady => _answer is not null;
 
+    /// <summary>Tells its connection what the tree has answered.</summary>
+    public void OnApplied(IRequest request, in Answer<Response> answer)
+    {
+        if (answer.Code == ErrorCode.Ok)
+            connection.Requests.OnDecided(this, answer);
+        else
+            connection.Requests.OnDecided(this, Explain(request, answer));
+    }
+
     /// <summary>Its outcome is known. The answer waits for its turn.</summary>
     public void Decide(in Answer<Response> answer) => _answer = answer;
 
@@ -35,4 +45,7 @@ internal sealed class LoggedWrite(EnsembleConnection connection, int xid, bool e
             _answer ?? throw new InvalidOperationException("It is not known yet what came of the write.");
         requests.Answer(xid, _getsNewestZxid ? answer with { Zxid = connection.State.Tree.LastZxid } : answer);
     }
+
+    private Answer<Response> Explain(IRequest request, in Answer<Response> refusal) =>
+        refusal with { Body = connection.Explain(refusal, ReusedSet.Detach(request)) };
 }

@@ -28,8 +28,8 @@ internal static class ComingRequests
         {
             if (logged.Command.Body is SetDataRequest set)
                 ahead.Add(set.Path.Value);
-            else if (logged.Command.Body is ReusedSet replayed)
-                ahead.Add(replayed.Path);
+            else if (logged.Command.Body is ReusedSet reused)
+                ahead.Add(reused.Path);
         }
 
         ahead.Fetch();

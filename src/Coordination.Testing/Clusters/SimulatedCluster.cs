@@ -104,6 +104,8 @@ internal sealed class SimulatedCluster : IServers
 
     public bool IsComplete => _replicas.All(replica => replica is { Running: not null, IsGivenUp: false });
 
+    public bool HasPendingCommands => _replicas.Any(replica => replica.Running is { HasPendingCommands: true });
+
     public OrderedCommands Ordered { get; }
 
     public ITransport Transport => Leading;

@@ -67,6 +67,9 @@ public sealed class SimulatedEnsemble
     /// <summary>Whether all processes serve clients that write.</summary>
     internal bool TakesWrites => IsServing && _servers.Running.All(ensemble => !ensemble.IsReadOnly);
 
+    /// <summary>Whether a replica counts commands of its own as pending.</summary>
+    internal bool HasPendingCommands => _servers is SimulatedCluster { HasPendingCommands: true };
+
     /// <inheritdoc cref="IServers.IsComplete" />
     internal bool IsComplete => _servers.IsComplete;
 

@@ -41,16 +41,14 @@ internal abstract class Actor<T>(IWorkScheduler scheduler, Action<Exception> fai
     TimeSpan ActorThread.IActor.RecentRun { get; set; }
 
     /// <summary>Sends a message to the actor.</summary>
-    /// <param name="message">The message.</param>
-    /// <param name="canWait">Whether the actor need not run before the next message.</param>
-    public void Post(in T message, bool canWait = false)
+    public void Post(in T message)
     {
         lock (_gate)
         {
             if (_isOver)
                 return;
             _inbox.Add(message);
-            if (_isRunning || canWait)
+            if (_isRunning)
                 return;
             _isRunning = true;
         }

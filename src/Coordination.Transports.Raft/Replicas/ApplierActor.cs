@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using Coordination.Ensemble;
 using Coordination.Internal;
 using Coordination.Raft;
+using Coordination.Requests;
 using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Tree.Commands;
@@ -24,19 +25,19 @@ internal sealed class ApplierActor(
     IWorkScheduler scheduler,
     Action<Exception> fail) : Actor<ApplierMessage>(scheduler, fail)
 {
-    // The greatest number of entries applied at once. A start may apply a long log, and its commands must not all be
-    // in memory together.
-    private const int MostAtOnce = 1_024;
+    // The greatest number of entries that are decoded together. The ensemble applies no more in one exclusion.
+    private const int MostAtOnce = CoordinationEnsemble.LargestBatch;
 
     // A command that had to wait for a quorum has an old time too, and needs no warning.
     private const long MostBehindMs = 10 * 60_000;
 
-    private readonly Queue<Proposed> _awaited = []; // They are committed in this order: see OwnCommands.
-    private readonly CallerCodec _callers = new();
-    private readonly List<LoggedCommand> _batch = [];
+    private readonly DecodedCommands _decoded = new(restored.Origin, areReplayed: false)
+    {
+        TimeMs = PlantedBugs.IsOn(PlantedBugs.ForgetsTime) ? 0 : restored.Tree.LastTimeMs,
+    };
+
     private readonly List<ApplierMessage.Synced> _syncs = [];
     private long _behindTerm;
-    private long _timeMs = PlantedBugs.IsOn(PlantedBugs.ForgetsTime) ? 0 : restored.Tree.LastTimeMs;
     private long _latestInstall;
     private bool _isOvertaken;
 
@@ -77,8 +78,7 @@ internal sealed class ApplierActor(
     }
 
     /// <summary>Takes committed entries. Only the core's thread may call this.</summary>
-    public void Take(ReadOnlyMemory<Entry> entries) =>
-        Post(new ApplierMessage.Committed(entries, Backlog.Add(entries.Span)));
+    public void Take(CommittedRun run) => Post(new ApplierMessage.Committed(run, Backlog.Add(run.Entries.Span)));
 
     /// <summary>Notes a new role of the core. Only the core's thread may call this.</summary>
     public void Follow(ApplierMessage.Led led)
@@ -95,15 +95,15 @@ internal sealed class ApplierActor(
         {
             if (messages[i] is ApplierMessage.Committed committed)
             {
-                if (committed.Entries.Length > room)
+                if (committed.Run.Length > room)
                 {
-                    On(new ApplierMessage.Committed(committed.Entries[..room], Bytes: 0));
-                    messages[i] = committed with { Entries = committed.Entries[room..] };
+                    On(new ApplierMessage.Committed(committed.Run[..room], Bytes: 0));
+                    messages[i] = committed with { Run = committed.Run[room..] };
                     PutBack(CollectionsMarshal.AsSpan(messages)[i..]);
                     return;
                 }
 
-                room -= committed.Entries.Length;
+                room -= committed.Run.Length;
             }
 
             On(messages[i]);
@@ -115,19 +115,14 @@ internal sealed class ApplierActor(
         switch (message)
         {
             case ApplierMessage.Committed committed:
-                if (!_isOvertaken)
-                    Apply(committed.Entries.Span);
+                if (_isOvertaken)
+                    Leave(committed.Run.Own.Span);
+                else
+                    Apply(committed.Run);
                 Backlog.Remove(committed.Bytes);
                 break;
-            case ApplierMessage.Awaited awaited:
-                foreach (Proposed command in awaited.Commands)
-                    _awaited.Enqueue(command);
-                break;
-            case ApplierMessage.Abandoned abandoned:
-                Forget(abandoned.Numbers);
-                break;
             case ApplierMessage.Dropped dropped:
-                log.Leave(1, dropped.Bytes);
+                log.Leave(dropped.Commands, dropped.Bytes);
                 break;
             case ApplierMessage.Synced synced:
                 if (!TryEnd(synced))
@@ -152,67 +147,74 @@ internal sealed class ApplierActor(
         }
     }
 
-    private void Apply(ReadOnlySpan<Entry> entries)
+    private void Apply(CommittedRun run)
     {
-        while (!entries.IsEmpty)
+        while (run.Length > 0)
         {
-            ReadOnlySpan<Entry> next =
-                entries[..DecodingBatch.Count(entries, Math.Min(MostAtOnce, digests.CountToNext(entries)))];
-            ApplyAtOnce(next);
-            if (digests.TryTake(next[^1].Index, out PeerMessage.Digest? digest) && standing.HasCaughtUp)
+            ReadOnlySpan<Entry> entries = run.Entries.Span;
+            int count = DecodingBatch.Count(entries, Math.Min(MostAtOnce, digests.CountToNext(entries)));
+            ApplyAtOnce(run[..count]);
+            if (digests.TryTake(entries[count - 1].Index, out PeerMessage.Digest? digest) && standing.HasCaughtUp)
                 tell(digest);
-            entries = entries[next.Length..];
+            run = run[count..];
         }
     }
 
-    private void ApplyAtOnce(ReadOnlySpan<Entry> entries)
+    private void ApplyAtOnce(CommittedRun run)
     {
-        long bytes = 0;
-        int own = 0;
-        foreach (ref readonly Entry entry in entries)
-        {
-            if (entry.Kind == EntryKind.Digest)
-                digests.Compare(entry, snapshots.Members);
-            if (entry.Kind != EntryKind.Command)
-                continue;
-            LoggedCommand command = Read(entry, out bool isOwn);
-            _batch.Add(command);
-            Told?.Invoke(Origin, command.Command);
-            if (command.Command.Body is AttachSessionRequest attach)
-                standing.OnAttached(attach.Replica);
-            else if (command.Command.Body is CreateSessionRequest create)
-                standing.OnAttached(create.Replica);
-            if (isOwn)
-                (own, bytes) = (own + 1, bytes + entry.Payload.Length);
-        }
+        ReadOnlySpan<Entry> entries = run.Entries.Span;
+        ReadOnlySpan<Proposed> own = run.Own.Span;
+        Decode(entries, own);
+        foreach (ref readonly LoggedCommand logged in _decoded.All)
+            Notice(logged);
 
-        ensemble.Apply(CollectionsMarshal.AsSpan(_batch));
+        ensemble.Apply(_decoded.All);
         ActorThread.HandOn(); // Answers bring new requests, and the core must not wait for the rest of this work.
-        _batch.Clear();
-        log.Leave(own, bytes);
+        _decoded.Clear();
+        Leave(own);
         standing.OnTermApplied(entries[^1].Term);
         snapshots.OnApplied(entries);
         EndSyncs();
     }
 
-    /// <summary>
-    /// Returns the command of an entry with its zxid. The commands of this replica's own clients are decoded too, so
-    /// all replicas apply the same.
-    /// </summary>
-    private LoggedCommand Read(in Entry entry, out bool isOwn)
+    /// <summary>The commands of this replica's own clients are decoded too, so all replicas apply the same.</summary>
+    private void Decode(ReadOnlySpan<Entry> entries, ReadOnlySpan<Proposed> own)
     {
-        Command command = CommandEntry.Read(entry, _callers, out EntryOrigin origin);
-        if (_timeMs - command.TimeMs > MostBehindMs && _behindTerm != entry.Term)
+        for (int i = 0; i < entries.Length; i++)
         {
-            _behindTerm = entry.Term;
-            string leader = standing.LeaderIn(entry.Term) is > 0 and var id ? $"replica {id}" : "a replica";
-            Behind?.Invoke(leader, entry.Term, TimeSpan.FromMilliseconds(_timeMs - command.TimeMs));
+            ref readonly Entry entry = ref entries[i];
+            if (entry.Kind == EntryKind.Digest)
+                digests.Compare(entry, snapshots.Members);
+            if (entry.Kind != EntryKind.Command)
+                continue;
+            long writtenMs = _decoded.Add(entry, own.IsEmpty ? null : own[i].Origin);
+            if (_decoded.TimeMs - writtenMs > MostBehindMs && _behindTerm != entry.Term)
+                WarnOfClock(entry.Term, TimeSpan.FromMilliseconds(_decoded.TimeMs - writtenMs));
         }
+    }
 
-        isOwn = origin.Replica == log.Replica && _awaited.TryPeek(out Proposed next) && next.Number == origin.Number;
-        return new LoggedCommand(
-            CommandEntry.Stamp(command, entry.Index, Origin, ref _timeMs),
-            isOwn ? _awaited.Dequeue().Origin : null);
+    private void WarnOfClock(long term, TimeSpan behind)
+    {
+        _behindTerm = term;
+        Behind?.Invoke(standing.LeaderIn(term) is > 0 and var id ? $"replica {id}" : "a replica", term, behind);
+    }
+
+    private void Notice(in LoggedCommand logged)
+    {
+        IRequest body = logged.Command.Body;
+        Told?.Invoke(Origin, logged.Command with { Body = ReusedSet.Detach(body) });
+        if (body is AttachSessionRequest attach)
+            standing.OnAttached(attach.Replica);
+        else if (body is CreateSessionRequest create)
+            standing.OnAttached(create.Replica);
+    }
+
+    private void Leave(ReadOnlySpan<Proposed> own)
+    {
+        (int commands, long bytes) = (0, 0);
+        foreach (ref readonly Proposed command in own)
+            (commands, bytes) = (commands + (command.Payload.IsEmpty ? 0 : 1), bytes + command.Payload.Length);
+        log.Leave(commands, bytes);
     }
 
     /// <summary>
@@ -234,27 +236,12 @@ internal sealed class ApplierActor(
             return;
         }
 
-        foreach (Proposed command in _awaited)
-            log.Leave(1, command.Payload.Length);
-        _awaited.Clear();
-        _timeMs = restored.Tree.LastTimeMs;
+        _decoded.TimeMs = restored.Tree.LastTimeMs;
         ensemble.Install(restored.Tree);
         snapshots.OnInstalled(restored.Header);
         standing.OnInstalled();
         standing.OnTermApplied(position.Term);
         EndSyncs();
-    }
-
-    private void Forget(HashSet<long> abandoned)
-    {
-        for (int left = _awaited.Count; left > 0; left--)
-        {
-            Proposed command = _awaited.Dequeue();
-            if (abandoned.Contains(command.Number))
-                log.Leave(1, command.Payload.Length);
-            else
-                _awaited.Enqueue(command);
-        }
     }
 
     private void EndSyncs()

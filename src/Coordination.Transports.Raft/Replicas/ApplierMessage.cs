@@ -10,18 +10,12 @@ internal abstract record ApplierMessage
     }
 
     /// <summary>Committed entries, in order, and their size in the <see cref="Backlog"/>.</summary>
-    public sealed record Committed(ReadOnlyMemory<Entry> Entries, long Bytes) : ApplierMessage;
-
-    /// <summary>Commands that clients of this replica wait for.</summary>
-    public sealed record Awaited(Proposed[] Commands) : ApplierMessage;
+    public sealed record Committed(CommittedRun Run, long Bytes) : ApplierMessage;
 
     /// <summary>
-    /// The numbers of awaited commands for which no client waits any more. A leader may still commit some of them.
+    /// Commands of this replica for which no client waits any more. A leader may still commit some of them.
     /// </summary>
-    public sealed record Abandoned(HashSet<long> Numbers) : ApplierMessage;
-
-    /// <summary>A command that goes to no leader, and was never awaited.</summary>
-    public sealed record Dropped(int Bytes) : ApplierMessage;
+    public sealed record Dropped(int Commands, long Bytes) : ApplierMessage;
 
     /// <summary>A sync. It is complete as soon as this index is applied.</summary>
     public sealed record Synced(object? Origin, long Index) : ApplierMessage;

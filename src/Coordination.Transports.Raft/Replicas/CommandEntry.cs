@@ -12,10 +12,10 @@ internal static class CommandEntry
     /// <summary>Returns the command without its zxid. Its time is that of the leader that has taken it.</summary>
     /// <remarks>The callers and the set are those of <see cref="CommandCodec.TryRead"/>.</remarks>
     /// <exception cref="StorageException">A later version wrote the entry.</exception>
-    public static Command Read(in Entry entry, CallerCodec callers, out EntryOrigin origin, ReusedSet? set = null)
+    public static Command Read(in Entry entry, CallerCodec callers, ReusedSet? set = null)
     {
         string? fault = "its origin is of an unknown version";
-        return EntryOrigin.TryRead(entry.Payload.Span, out origin)
+        return EntryOrigin.TryRead(entry.Payload.Span, out _)
             && CommandCodec.TryRead(entry.Payload[EntryOrigin.Length..], out Command command, out fault, callers, set)
             ? command
             : throw new StorageException(StorageFault.TooNew, $"Entry {entry.Index} cannot be applied: {fault}.");
@@ -28,11 +28,14 @@ internal static class CommandEntry
     public static void SetTime(ReadOnlySpan<Proposal> commands, long timeMs)
     {
         foreach (Proposal command in commands)
-        {
-            Span<byte> payload = MemoryMarshal.AsMemory(command.Payload).Span;
-            if (EntryOrigin.TryRead(payload, out _))
-                CommandCodec.SetTime(payload[EntryOrigin.Length..], timeMs);
-        }
+            SetTime(MemoryMarshal.AsMemory(command.Payload).Span, timeMs);
+    }
+
+    /// <summary>Sets the time in a payload. One of another version stays as it is.</summary>
+    public static void SetTime(Span<byte> payload, long timeMs)
+    {
+        if (EntryOrigin.TryRead(payload, out _))
+            CommandCodec.SetTime(payload[EntryOrigin.Length..], timeMs);
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Coordination.Internal;
 using Coordination.Raft;
 using Coordination.Transports.Raft.Internal;
@@ -38,11 +39,6 @@ internal sealed class CoreActor(
     // takes the replica for lost.
     private const long MostBytesHandedOn = 2 << 20;
 
-    // So that their array has less than 85,000 bytes. The garbage collector puts a larger one into the oldest
-    // generation, which keeps the commands long after their end.
-    private const int MostAwaitedAtOnce = 2_048;
-
-    private readonly List<Proposed> _awaited = [];
     private readonly OwnCommands _own = new();
     private readonly ForwardedCommands _forwarded = new();
     private readonly HandOver _handOver = new(core);
@@ -77,7 +73,7 @@ internal sealed class CoreActor(
 
     protected override void On(List<CoreMessage> messages)
     {
-        foreach (CoreMessage message in messages)
+        foreach (ref readonly CoreMessage message in CollectionsMarshal.AsSpan(messages))
         {
             if (message.Input is { } input)
                 Step(input);
@@ -192,21 +188,10 @@ internal sealed class CoreActor(
         Proposed command = wanted.Number > _lastAdded || PlantedBugs.IsOn(PlantedReplicaBugs.KeepsOvertakenNumber)
             ? wanted : wanted.Renumber(_self, _lastAdded + 1);
         _lastAdded = command.Number;
-        _awaited.Add(command);
         _own.Add(command);
-        if (_awaited.Count == MostAwaitedAtOnce)
-            TellAwaited();
     }
 
-    private void Drop(Proposed command) => parts.Applier.Post(new ApplierMessage.Dropped(command.Payload.Length));
-
-    /// <summary>The applier must know the commands before one of them is committed.</summary>
-    private void TellAwaited()
-    {
-        if (_awaited.Count > 0)
-            parts.Applier.Post(new ApplierMessage.Awaited([.. _awaited]), canWait: true);
-        _awaited.Clear();
-    }
+    private void Drop(Proposed command) => parts.Applier.Post(new ApplierMessage.Dropped(1, command.Payload.Length));
 
     private void Hear(byte peer, PeerMessage message)
     {
@@ -269,7 +254,6 @@ internal sealed class CoreActor(
             Add(write);
         }
 
-        TellAwaited();
         if (core.Leader == 0 || core.Term != _begunTerm)
             return;
         long most = core.Leader == _self ? long.MaxValue : MostBytesHandedOn;
@@ -301,8 +285,7 @@ internal sealed class CoreActor(
                 parts.Peers.Send(send.Peer, new PeerMessage.Core(send.Message));
                 break;
             case RaftOutput.Apply apply:
-                Settle(apply.Entries.Span);
-                parts.Applier.Take(apply.Entries);
+                parts.Applier.Take(new CommittedRun(apply.Entries, Settle(apply.Entries.Span)));
                 break;
             case RaftOutput.ReadReady ready:
                 _syncs.OnReady(ready);
@@ -336,7 +319,7 @@ internal sealed class CoreActor(
     /// </summary>
     private void Install(LogPosition snapshot)
     {
-        _own.Clear();
+        parts.Applier.Post(_own.DropAll());
         Begin(snapshot.Term);
         exchanges.OnInstalled(snapshot.Index);
         _lastDropped = parts.Applier.GoOnFrom(snapshot);
@@ -360,16 +343,17 @@ internal sealed class CoreActor(
     private void ForgetAbandoned()
     {
         deferred.RemoveAbandoned(Drop);
-        if (_own.TakeAbandoned() is not { } abandoned)
-            return;
-        TellAwaited();
-        parts.Applier.Post(new ApplierMessage.Abandoned(abandoned));
+        if (_own.DropAbandoned() is { Commands: > 0 } abandoned)
+            parts.Applier.Post(abandoned);
     }
 
-    private void Settle(ReadOnlySpan<Entry> entries)
+    /// <summary>Notes committed entries. Returns their <see cref="CommittedRun.Own"/>.</summary>
+    private Proposed[]? Settle(ReadOnlySpan<Entry> entries)
     {
-        foreach (ref readonly Entry entry in entries)
+        Proposed[]? own = null;
+        for (int i = 0; i < entries.Length; i++)
         {
+            ref readonly Entry entry = ref entries[i];
             Begin(entry.Term);
             EntryOrigin origin = default;
             if (entry.Kind == EntryKind.Command)
@@ -377,10 +361,12 @@ internal sealed class CoreActor(
             exchanges.OnCommitted(entry, origin, parts.Applier.Origin);
             if (origin.Replica == _self)
             {
-                _own.OnCommitted(origin.Number);
+                (own ??= new Proposed[entries.Length])[i] = _own.OnCommitted(origin.Number);
                 Stall.OnOwnCommit();
                 _ticksSinceCommit = 0;
             }
         }
+
+        return own;
     }
 }

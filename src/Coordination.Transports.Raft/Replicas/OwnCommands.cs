@@ -66,54 +66,54 @@ internal sealed class OwnCommands
     /// Removes the commands of closed connections that wait to be taken: see <see cref="Proposed.TryAbandon"/>. A
     /// leader may have the first of them from an earlier attempt. So a connection loses only its last writes.
     /// </summary>
-    /// <returns>The numbers of the commands; null if there are none.</returns>
-    public HashSet<long>? TakeAbandoned()
+    public ApplierMessage.Dropped DropAbandoned()
     {
-        HashSet<long>? abandoned = null;
-        int kept = _next;
-        for (int i = _next; i < _line.Count; i++)
+        (int count, long bytes, int kept) = (_line.Count, Bytes, _next);
+        for (int i = _next; i < count; i++)
         {
             if (_line[i].TryAbandon())
-            {
-                (abandoned ??= []).Add(_line[i].Number);
                 Bytes -= _line[i].Payload.Length;
-            }
             else
-            {
                 _line[kept++] = _line[i];
-            }
         }
 
-        _line.RemoveRange(kept, _line.Count - kept);
-        return abandoned;
+        _line.RemoveRange(kept, count - kept);
+        return new(count - kept, bytes - Bytes);
     }
 
     /// <summary>Removes all commands, including those that a leader has.</summary>
-    public void Clear()
+    public ApplierMessage.Dropped DropAll()
     {
+        var all = new ApplierMessage.Dropped(_line.Count - _first, Bytes);
         _line.Clear();
         (_first, Bytes) = (0, 0);
         TakeBackAll();
+        return all;
     }
 
     /// <summary>
     /// Notes that a command of this replica is committed. It is the oldest one, an abandoned one, or one from before
     /// the start of the replica.
     /// </summary>
-    public void OnCommitted(long number)
+    /// <returns>The command if it is the oldest one; otherwise the default value.</returns>
+    public Proposed OnCommitted(long number)
     {
         if (_first == _line.Count || _line[_first].Number != number)
-            return;
-        Bytes -= _line[_first].Payload.Length;
-        _committedSince += _line[_first].Payload.Length;
+            return default;
+
+        Proposed command = _line[_first];
+        Bytes -= command.Payload.Length;
+        _committedSince += command.Payload.Length;
         if (HasHandedOn)
-            _handedOn -= _line[_first].Payload.Length;
+            _handedOn -= command.Payload.Length;
         _line[_first++] = default; // Frees the payload before the list is compacted.
         _next = Math.Max(_next, _first);
-        if (_first < LeastCompacted || _first < _line.Count / 2)
-            return;
-        _line.RemoveRange(0, _first);
-        _next -= _first;
-        _first = 0;
+        if (_first >= LeastCompacted && _first >= _line.Count / 2)
+        {
+            _line.RemoveRange(0, _first);
+            (_next, _first) = (_next - _first, 0);
+        }
+
+        return command;
     }
 }

@@ -16,7 +16,7 @@ internal sealed class PayloadBuffer
     /// <param name="origin">The origin, which precedes the command.</param>
     /// <param name="command">The command.</param>
     /// <param name="stays">Whether the payload is needed long after the command is applied.</param>
-    public ReadOnlyMemory<byte> Write(EntryOrigin origin, in Command command, bool stays = false)
+    public Memory<byte> Write(EntryOrigin origin, in Command command, bool stays = false)
     {
         // A command reads lists of the application, and may have broken off. No replica could apply the two together.
         _writer.Take(_writer.Length);

@@ -57,6 +57,9 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
 
     public bool OrdersAtOnce => false;
 
+    /// <summary>Whether anything counts against the limits for pending commands.</summary>
+    public bool HasPending => _begun != Volatile.Read(ref _ended) || _begunBytes != Volatile.Read(ref _endedBytes);
+
     public bool IsBusy => _begun - Volatile.Read(ref _ended) >= _mostCommands
         || _begunBytes - Volatile.Read(ref _endedBytes) >= mostBytes;
 
@@ -71,9 +74,8 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     public bool TryOrder(in Command command, object? origin, out Zxid zxid, out long timeMs)
     {
         (zxid, timeMs) = (default, 0);
-        Command timed = command with { TimeMs = Clock.NowMs };
-        ReadOnlyMemory<byte> payload =
-            _payloads.Write(new EntryOrigin(replica, _number + 1), timed, stays: _leads && !isAlone);
+        Memory<byte> payload = _payloads.Write(new EntryOrigin(replica, _number + 1), command, _leads && !isAlone);
+        CommandEntry.SetTime(payload.Span, Clock.NowMs);
         var proposed = new Proposed(++_number, origin, payload);
         _thread.OnCommand();
         Core?.Post(new CoreMessage(null, proposed));

@@ -57,6 +57,9 @@ internal sealed partial class RunningReplica : IAsyncDisposable
     /// <inheritdoc cref="ReplicaFront.IsServing" />
     public bool IsServing => _front.IsServing;
 
+    /// <inheritdoc cref="ReplicaLog.HasPending" />
+    public bool HasPendingCommands => _front.Commands.HasPending;
+
     /// <inheritdoc cref="RaftReplica.IsReady" />
     public bool IsReady => IsServing
         && Members is { IsJoint: false } members && members.TryFind(_options.Replica, out Member self)

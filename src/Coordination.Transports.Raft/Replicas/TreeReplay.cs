@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 using Coordination.Ensemble;
 using Coordination.Ensemble.Requests;
 using Coordination.Internal;
@@ -20,13 +19,12 @@ internal sealed class TreeReplay(RestoredTree restored)
     /// <summary>The tree looks ahead for this many commands together.</summary>
     public const int MostAtOnce = 64;
 
-    private readonly CallerCodec _callers = new();
-    private readonly ReusedSet[] _sets = [.. Enumerable.Range(0, MostAtOnce).Select(static _ => new ReusedSet())];
-    private readonly List<LoggedCommand> _decoded = [];
+    private readonly DecodedCommands _decoded =
+        new(restored.Origin, areReplayed: true) { TimeMs = restored.Tree.LastTimeMs };
+
     private readonly List<Change> _changes = [];
     private readonly List<Membership> _earlierMembers = [.. restored.EarlierMembers];
     private SnapshotHeader _header = restored.Header;
-    private long _timeMs = restored.Tree.LastTimeMs;
     private long _bytes = restored.ReplayedBytes;
 
     /// <summary>The tree after the entries so far.</summary>
@@ -62,17 +60,15 @@ internal sealed class TreeReplay(RestoredTree restored)
                 Follow(entry);
             else if (entry.Kind == EntryKind.Digest)
                 StateDigests.RequireKnown(entry);
-            if (entry.Kind != EntryKind.Command || PlantedBugs.IsOn(PlantedBugs.ReplaysNothing))
-                continue;
-            Command command = CommandEntry.Read(entry, _callers, out _, _sets[_decoded.Count]);
-            _decoded.Add(new(CommandEntry.Stamp(command, entry.Index, restored.Origin, ref _timeMs), null));
+            else if (entry.Kind == EntryKind.Command && !PlantedBugs.IsOn(PlantedBugs.ReplaysNothing))
+                _decoded.Add(entry, origin: null);
         }
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)] // As above.
     private void ApplyDecoded()
     {
-        ReadOnlySpan<LoggedCommand> commands = CollectionsMarshal.AsSpan(_decoded);
+        ReadOnlySpan<LoggedCommand> commands = _decoded.All;
         ComingRequests.Tell(restored.Tree, commands);
         foreach (ref readonly LoggedCommand logged in commands)
         {

@@ -25,7 +25,10 @@ internal static class CommandCodec
         to.Number(command.Xid);
         to.Number(command.AckedXid);
         CallerCodec.Write(to, command.Caller);
-        RequestCodec.Write(to, command.Body);
+        if (command.Body is ReusedSet set)
+            RequestCodec.WriteSet(to, set.Path, set.Data, set.Version);
+        else
+            RequestCodec.Write(to, command.Body);
     }
 
     /// <summary>Decodes a record that consists of one command.</summary>

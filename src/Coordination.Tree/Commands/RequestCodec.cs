@@ -32,9 +32,7 @@ internal static class RequestCodec
         switch (request)
         {
             case SetDataRequest r:
-                WritePath(to, SetData, r.Path);
-                WriteData(to, r.Data);
-                to.Number(r.Version);
+                WriteSet(to, r.Path.Value, r.Data, r.Version);
                 break;
             case CreateRequest r:
                 WritePath(to, Create, r.Path);
@@ -64,6 +62,14 @@ internal static class RequestCodec
                 WriteOfEnsemble(to, request);
                 break;
         }
+    }
+
+    public static void WriteSet(RecordWriter to, ReadOnlySpan<char> path, ReadOnlyMemory<byte> data, int version)
+    {
+        to.Byte(SetData);
+        to.Text(path);
+        WriteData(to, data);
+        to.Number(version);
     }
 
     /// <summary>Decodes a request. The result is valid only if the reader has no error.</summary>
@@ -100,7 +106,7 @@ internal static class RequestCodec
     /// </summary>
     public static bool TryReadSet(ref RecordReader from, ReadOnlyMemory<byte> record, ReusedSet into)
     {
-        if (record.Span[from.Position..] is not [SetData, < 0x80 and var length, .. var rest]
+        if (record.Span[from.Position..] is not [SetData, <= ReusedSet.LongestPath and var length, .. var rest]
             || rest.Length < length || !into.TrySetPath(rest[..length]))
             return false;
         from.Raw(2 + length);

@@ -34,7 +34,7 @@ internal sealed class CommandApplier(TreeState tree)
         var context = new WriteContext(command, changes);
         Response? body;
         ErrorCode code = command.Body is ReusedSet set
-            ? DataUpdate.Replay(tree, context, set, isAnswered: session is not null, out body)
+            ? DataUpdate.Apply(tree, context, set, isAnswerKept: session is not null, out body)
             : Execute(command, context, out body);
         tree.Acls.Sweep();
         tree.Store.Segments.Compact();

@@ -27,18 +27,27 @@ internal static class DataUpdate
         return ErrorCode.Ok;
     }
 
-    /// <summary>Changes the tree in the same way, but reports nothing, and answers only if it is told to.</summary>
+    /// <summary>Does the same for a set in a reused object.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)] // As above.
-    public static ErrorCode Replay(
-        TreeState tree, in WriteContext context, ReusedSet set, bool isAnswered, out Response? answer)
+    public static ErrorCode Apply(
+        TreeState tree, in WriteContext context, ReusedSet set, bool isAnswerKept, out Response? answer)
     {
         answer = null;
         if (tree.Store.Find(set.Path, out int slot) is not { } znode)
             return ErrorCode.NoNode;
         ErrorCode code = Write(tree, context, set.Path, set.Data, set.Version, slot, ref znode);
-        if (code == ErrorCode.Ok && isAnswered)
+        if (code != ErrorCode.Ok)
+            return code;
+
+        if (!set.IsReplayed)
+        {
+            ZPath path = tree.Store.SharePath(znode, set.Path);
+            context.Report(WatchEventType.NodeDataChanged, path, tree.Acls.Restricting(znode.AclId), parentAcl: null);
+        }
+
+        if (!set.IsReplayed || isAnswerKept)
             answer = new SetDataResponse(znode.Stat);
-        return code;
+        return ErrorCode.Ok;
     }
 
     // Checks and sets a znode that was found. The znode becomes the new record.

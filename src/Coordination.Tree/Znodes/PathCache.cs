@@ -85,6 +85,13 @@ internal sealed class PathCache
             entry.Path = text ?? path.ToString();
     }
 
+    /// <summary>Returns the path of a znode; null if it is not hot.</summary>
+    public string? FindHotPath(Znode znode)
+    {
+        ref Entry entry = ref EntryOf(znode.PathHash);
+        return entry.Slot == znode.Slot ? entry.Path : null;
+    }
+
     /// <summary>Returns the kept answer to a get of a znode; null if there is none.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public GetDataResponse? FindAnswer(Znode znode)

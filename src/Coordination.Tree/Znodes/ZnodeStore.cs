@@ -133,6 +133,10 @@ internal sealed class ZnodeStore
         return answer;
     }
 
+    /// <summary>Returns the path at which a znode was found. For a hot znode it allocates nothing.</summary>
+    public ZPath SharePath(Znode znode, ReadOnlySpan<char> path) =>
+        ZPath.Trusted((LookAhead.IsCacheCold ? null : _found.FindHotPath(znode)) ?? path.ToString());
+
     /// <summary>Returns the answer to a get, which the caller may keep.</summary>
     public GetDataResponse AnswerGet(Znode znode) =>
         LookAhead.IsCacheCold ? new(znode.ShareData(), znode.Stat) : _found.FindAnswer(znode) ?? MakeAnswer(znode);

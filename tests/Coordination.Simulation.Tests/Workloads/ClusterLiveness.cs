@@ -43,6 +43,20 @@ internal static class ClusterLiveness
         }
     }
 
+    /// <summary>
+    /// Demands that replicas at rest count no pending commands. Otherwise each fault would use up some of their room.
+    /// </summary>
+    public static async Task RequireNothingPendingAsync(Testing.Simulation simulation, SimulatedEnsemble cluster)
+    {
+        TimeSpan end = simulation.Elapsed + Bound;
+        while (cluster.HasPendingCommands)
+        {
+            if (simulation.Elapsed >= end)
+                throw new CheckFailedException($"A replica at rest has counted pending commands for {Bound}.");
+            await simulation.TimeProvider.DelayAsync(Look);
+        }
+    }
+
     private static async Task<TimeSpan> WaitUntilAllAreBackAsync(
         Testing.Simulation simulation, SimulatedEnsemble cluster)
     {

@@ -168,6 +168,7 @@ internal static class World
         if (replicas > 0)
             await ClusterLiveness.RequireAsync(simulation, simulation.Ensemble!); // Not null: it was started above.
         await SettleAsync(simulation, watchers, isCluster: replicas > 0);
+        await ClusterLiveness.RequireNothingPendingAsync(simulation, simulation.Ensemble!); // Not null: as above.
         Check(simulation, watchers, areSessionsEnded, hasPlainHandshakes);
 
         Task WorkAsync(SimulatedProcess process) =>

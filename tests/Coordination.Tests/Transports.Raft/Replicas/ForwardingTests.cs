@@ -64,9 +64,8 @@ public sealed class ForwardingTests
     public void The_payload_of_a_committed_command_leaves_the_memory()
     {
         var own = new OwnCommands();
-        WeakReference payload = AddOne(own);
+        WeakReference payload = CommitOne(own);
 
-        own.OnCommitted(1);
         GC.Collect();
 
         Assert.False(payload.IsAlive);
@@ -97,10 +96,11 @@ public sealed class ForwardingTests
 
     // Not inlined, so that nothing of the payload is left on the stack of the caller.
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static WeakReference AddOne(OwnCommands own)
+    private static WeakReference CommitOne(OwnCommands own)
     {
         byte[] payload = new byte[10];
         own.Add(new Proposed(1, null, payload));
+        own.OnCommitted(1);
         return new WeakReference(payload);
     }
 

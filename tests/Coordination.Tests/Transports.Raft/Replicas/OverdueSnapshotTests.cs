@@ -12,7 +12,7 @@ public sealed class OverdueSnapshotTests
     [Theory]
     [InlineData(55, false)]
     [InlineData(100, true)]
-    [InlineData(900, true)] // So long that the start itself takes the snapshot.
+    [InlineData(500, true)] // So long that the start itself takes the snapshot.
     public Task Only_the_first_snapshot_after_a_start_with_a_long_log_is_hurried(int sets, bool isHurried) =>
         Simulation.RunAsync(1, async simulation =>
     {

@@ -18,7 +18,7 @@ public sealed class RepeatedCommandsTests
         foreach (long[] round in rounds)
         {
             Assert.Equal(round, TakeAll());
-            Array.ForEach(round, _own.OnCommitted);
+            Assert.Equal(round, round.Select(number => _own.OnCommitted(number).Number));
         }
     }
 

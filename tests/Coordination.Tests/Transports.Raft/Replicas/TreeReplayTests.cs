@@ -111,7 +111,7 @@ public sealed class TreeReplayTests
         (ZnodeTree tree, long timeMs) = (origin.NewTree(), 0);
         foreach (Entry entry in entries)
         {
-            Command command = CommandEntry.Read(entry, new CallerCodec(), out _);
+            Command command = CommandEntry.Read(entry, new CallerCodec());
             Command stamped = CommandEntry.Stamp(command, entry.Index, origin, ref timeMs);
             Assert.Equal(ErrorCode.Ok, tree.Apply(stamped, []).Code);
         }

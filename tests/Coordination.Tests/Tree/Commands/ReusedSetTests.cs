@@ -10,15 +10,15 @@ using Coordination.Tree.Snapshots;
 
 namespace Coordination.Tests.Tree.Commands;
 
-/// <summary>A replayed set leaves the same state as the request from which it comes.</summary>
+/// <summary>A reused set leaves the same state as the request from which it comes.</summary>
 public sealed class ReusedSetTests
 {
-    private readonly ReusedSet _set = new();
+    private readonly ReusedSet _set = new() { IsReplayed = true };
 
     [Fact]
     public void The_snapshots_are_the_same_with_all_kept_answers() => Cases.ForAll(100, (int seed) =>
     {
-        var (tree, twin, set) = (new ZnodeTree(), new ZnodeTree(), new ReusedSet());
+        var (tree, twin, set) = (new ZnodeTree(), new ZnodeTree(), new ReusedSet { IsReplayed = seed % 2 == 0 });
         var commands = new RandomCommands(seed);
         commands.Run(tree, 200); // Only these open the sessions of later commands.
         new RandomCommands(seed).Run(twin, 200);
@@ -27,13 +27,19 @@ public sealed class ReusedSetTests
             Command command = commands.Next(tree);
             Assert.True(CommandCodec.TryRead(Write(command), out Command read, out _, set: set));
 
-            Answer<Response> answer = tree.Apply(command, []);
-            Answer<Response> again = twin.Apply(read with { Zxid = command.Zxid }, []);
+            List<Change> changes = [], changesAgain = [];
+            Answer<Response> answer = tree.Apply(command, changes);
+            Answer<Response> again = twin.Apply(read with { Zxid = command.Zxid }, changesAgain);
 
             bool isPlainSet = command.Body is SetDataRequest request && Ascii.IsValid(request.Path.Value);
             Assert.Equal(isPlainSet, read.Body == set);
             Assert.Equal((answer.Zxid, answer.Code), (again.Zxid, again.Code));
             Assert.Equal(SnapshotOf(tree), SnapshotOf(twin));
+            Assert.Equal(Write(command), Write(read));
+            if (!isPlainSet || set.IsReplayed)
+                continue;
+            Assert.Equal(answer, again);
+            Assert.Equal(changes.Select(Describe), changesAgain.Select(Describe));
         }
     });
 
@@ -96,7 +102,7 @@ public sealed class ReusedSetTests
     }
 
     [Fact]
-    public void It_allocates_nothing_and_reports_no_change()
+    public void A_replayed_one_allocates_nothing_and_reports_no_change()
     {
         var (tree, callers, changes) = (new ZnodeTree(), new CallerCodec(), new List<Change>());
         var create = new CreateRequest("/config", new byte[100], Acl.Open, CreateMode.Persistent);
@@ -115,6 +121,9 @@ public sealed class ReusedSetTests
                 Assert.Fail("The set was refused.");
         }
     }
+
+    private static string Describe(Change change) =>
+        $"{change.Zxid} {change.Type} {change.Path} {string.Join(',', change.Acl ?? [])}";
 
     private static Command CommandOf(IRequest request) =>
         new(default, 0, SessionId.None, 0, 0, 0, Identities.Anonymous, request);

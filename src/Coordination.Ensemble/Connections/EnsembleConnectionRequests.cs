@@ -4,6 +4,7 @@ using Coordination.Ensemble.Watches;
 using Coordination.Internal;
 using Coordination.Requests;
 using Coordination.Transports;
+using Coordination.Tree.Commands;
 
 namespace Coordination.Ensemble.Connections;
 
@@ -70,6 +71,23 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
                 (_parked ??= new()).Enqueue(new WaitingRequest<T>(header, request));
             else
                 connection.Close(CloseReason.Disconnected);
+        }
+        catch (OutOfMemoryException)
+        {
+            OnFullHeap();
+        }
+    }
+
+    /// <summary>Like <see cref="Admit{T}"/>, for a set that is certain to go into the log at once.</summary>
+    public void SendToLog(in RequestHeader header, ReusedSet set)
+    {
+        try
+        {
+            _unanswered++;
+            long bytes = RequestRules.SizeOf(set);
+            var write = new LoggedWrite(connection, header.Xid, endsSession: false) { Bytes = bytes };
+            State.Log.TryOrder(RequestRouter.CommandOf(connection, header, set), write, out _, out _);
+            Await(write);
         }
         catch (OutOfMemoryException)
         {

@@ -26,4 +26,10 @@ internal interface IPlainWrites
     /// <see cref="EnsembleConnectionRequests.Admit{T}"/>, and its answer comes through the sink.
     /// </summary>
     bool TrySend();
+
+    /// <summary>Reads the next request without taking it, if it is a set and there is room for it.</summary>
+    bool TryPeekSet(out PlainSet set);
+
+    /// <summary>Takes that set. The caller hands it to the log, and its answer comes through the sink.</summary>
+    void TakeSet();
 }

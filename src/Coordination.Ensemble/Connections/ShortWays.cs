@@ -1,8 +1,10 @@
 using System.Buffers;
 using System.Text;
+using Coordination.Ensemble.Requests;
 using Coordination.Ensemble.Sessions;
 using Coordination.Requests;
 using Coordination.Transports;
+using Coordination.Tree.Commands;
 
 namespace Coordination.Ensemble.Connections;
 
@@ -40,7 +42,8 @@ internal readonly struct ShortWays(EnsembleConnection connection)
             }
             else if (!State.OrdersAtOnce && connection.TryHear())
             {
-                while (taken < IPlainWrites.MostAtOnce && connection.Requests.TakesNext && writes.TrySend())
+                while (taken < IPlainWrites.MostAtOnce && connection.Requests.TakesNext
+                    && (TrySendSet(ref writes) || writes.TrySend()))
                     taken++;
             }
 
@@ -105,6 +108,23 @@ internal readonly struct ShortWays(EnsembleConnection connection)
             answer = new Answer<GetDataResponse>(State.Tree.LastZxid, code, found);
             return true;
         }
+    }
+
+    // Like IPlainWrites.TrySend, without a string for the path. False if the set might be refused, or is done already.
+    private bool TrySendSet<TWrites>(ref TWrites writes)
+        where TWrites : struct, IPlainWrites
+    {
+        ReusedSet set = State.Bodies.PlainSet;
+        if (!writes.TryPeekSet(out PlainSet next) || !connection.IsIdentified || connection.IsReadOnly
+            || State.Log.IsBusy || !State.Rules.AllowsAnySet(next.Path.Length, next.Data.Length)
+            || !set.TrySetPath(next.Path) || RequestRouter.TryFindAnswer(connection, next.Header.Xid, out _))
+            return false;
+
+        writes.TakeSet();
+        (set.Data, set.Version) = (next.Data, next.Version);
+        connection.Requests.SendToLog(next.Header, set);
+        set.Data = default;
+        return true;
     }
 
     // False if it is not certain that the tree has the data, and that the client may have it.

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Coordination.Requests;
+using Coordination.Tree.Commands;
 
 namespace Coordination.Ensemble.Requests;
 
@@ -13,6 +14,9 @@ internal sealed class CommandBodies(ICommandLog log)
     private readonly IRequest _create = default(CreateRequest);
     private readonly IRequest _delete = default(DeleteRequest);
     private readonly bool _areKept = log is not IForgetfulLog;
+
+    /// <summary>The object for sets that are taken from received bytes.</summary>
+    public ReusedSet PlainSet { get; } = new();
 
     /// <summary>Returns the object for a request. It is valid until <see cref="Release{T}"/>.</summary>
     public IRequest Take<T>(in T request)

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Coordination.Ensemble.Connections;
 using Coordination.Ensemble.Watches;
 using Coordination.Internal;
@@ -35,6 +36,30 @@ internal static class RequestRouter
         return true;
     }
 
+    /// <summary>Makes the command of a write.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Command CommandOf(EnsembleConnection connection, in RequestHeader header, IRequest write) => new(
+        default,
+        0,
+        connection.Session!.Id, // Not null: requests are taken while it is open.
+        connection.Session.Attach,
+        // Third-party clients restart their xids on every connection, so an xid cannot identify a retry.
+        connection.RemembersAnswers ? header.Xid : 0,
+        header.AckedXid,
+        connection.Caller,
+        write);
+
+    /// <summary>
+    /// Finds the answer to a write that was sent again and is done already. A refusal would say that it did not happen.
+    /// The writes of older connections are applied by now, or never will be, as the session stands on this connection.
+    /// </summary>
+    public static bool TryFindAnswer(EnsembleConnection connection, int xid, out Answer<Response> answer)
+    {
+        answer = default;
+        return connection.RemembersAnswers && !PlantedBugs.IsOn(PlantedBugs.RefusesWhatIsDone)
+            && connection.State.Tree.TryFindAnswer(connection.Session!.Id, xid, out answer); // Not null: as above.
+    }
+
     private static bool TryWrite<T>(
         EnsembleConnection connection, in RequestHeader header, in T request, out Answer<Response> answer)
         where T : struct, IRequest
@@ -48,10 +73,7 @@ internal static class RequestRouter
             return true;
         }
 
-        // A write that was sent again may be done already: a refusal would say that it did not happen. The writes of
-        // older connections are applied by now, or never will be, as the session stands on this connection.
-        if (!state.OrdersAtOnce && connection.RemembersAnswers && !PlantedBugs.IsOn(PlantedBugs.RefusesWhatIsDone)
-            && state.Tree.TryFindAnswer(connection.Session!.Id, header.Xid, out answer)) // Not null: as below.
+        if (!state.OrdersAtOnce && TryFindAnswer(connection, header.Xid, out answer))
             return true;
 
         if (!IsAllowed(state.Rules, connection.Caller, request))
@@ -62,16 +84,7 @@ internal static class RequestRouter
             return true;
         }
 
-        var command = new Command(
-            default,
-            0,
-            connection.Session!.Id, // Not null: requests are taken while it is open.
-            connection.Session.Attach,
-            // Third-party clients restart their xids on every connection, so an xid cannot identify a retry.
-            connection.RemembersAnswers ? header.Xid : 0,
-            header.AckedXid,
-            connection.Caller,
-            state.Bodies.Take(request));
+        Command command = CommandOf(connection, header, state.Bodies.Take(request));
         bool isAnswered = state.OrdersAtOnce
             ? state.TryCommit(command, connection, out answer)
             : TryRefuse(connection, header.Xid, command, out answer);

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using Coordination.Internal;
 using Coordination.Requests;
+using Coordination.Tree.Commands;
 using Coordination.Tree.Security;
 
 namespace Coordination.Ensemble.Requests;
@@ -15,6 +16,7 @@ internal sealed class RequestRules(EnsembleLimits limits)
     /// <summary>jute writes a length of four bytes before each text and each list, and four for each number.</summary>
     private const int Field = 4;
 
+    private const int HeaderBytes = 9; // MultiHeader: type, done, err.
     private const int SequenceDigits = 10;
 
     // A path of this length is within both limits, whatever it contains. A character has three bytes at most, and a
@@ -27,6 +29,10 @@ internal sealed class RequestRules(EnsembleLimits limits)
 
     /// <summary>Whether each path of this length is within the limits.</summary>
     public bool AllowsAny(int pathLength) => pathLength <= _plainPathLength;
+
+    /// <summary>Whether each set of these lengths is within the limits, with any caller.</summary>
+    public bool AllowsAnySet(int pathLength, int dataLength) =>
+        AllowsAny(pathLength) && dataLength <= limits.DataBytes && !_mayCommandBeTooLong;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Allows(ZPath path) => !path.IsPrefixOnly && AllowsLength(path);
@@ -113,7 +119,7 @@ internal sealed class RequestRules(EnsembleLimits limits)
     };
 
     /// <summary>The approximate size of a write on the wire, bytes.</summary>
-    public static long SizeOf(IRequest write) => 9 + write switch // MultiHeader: type, done, err.
+    public static long SizeOf(IRequest write) => HeaderBytes + write switch
     {
         MultiRequest multi => multi.Operations.Sum(static one => SizeOf(one)),
         SetAclRequest set => SizeOf(set.Path) + SizeOf(set.Acl) + Field,
@@ -125,6 +131,9 @@ internal sealed class RequestRules(EnsembleLimits limits)
         GetChildrenRequest list => SizeOf(list.Path) + 1,
         _ => 0,
     };
+
+    /// <inheritdoc cref="SizeOf(IRequest)" />
+    public static long SizeOf(ReusedSet set) => HeaderBytes + (3 * Field) + set.Path.Length + set.Data.Length;
 
     /// <summary>
     /// The size of an ACL as it is stored, bytes. All identities of the caller take the place of each <c>auth</c>.

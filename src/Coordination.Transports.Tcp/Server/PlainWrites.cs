@@ -9,14 +9,16 @@ namespace Coordination.Transports.Tcp.Server;
 /// The short way of sets and creations. Their data is copied from the received bytes into the tree, or into the log of
 /// a replica. Whatever is unusual takes the way of all requests, with the same answer.
 /// </summary>
-internal readonly struct PlainWrites(
+internal struct PlainWrites(
     EnsembleConnection ensemble,
     ReceiveBuffer received,
     ServerConnectionRequests requests,
     ProtocolLimits limits,
     long receivedAt) : IPlainWrites
 {
-    public bool IsNext()
+    private Head _peeked;
+
+    public readonly bool IsNext()
     {
         if (received.TryPeek(limits.MaxFrameBytes, out ReadOnlySpan<byte> frame) != FrameStatus.Complete)
             return false;
@@ -27,46 +29,79 @@ internal readonly struct PlainWrites(
             or OpCode.CreateContainer or OpCode.CreateTtl;
     }
 
-    public bool TryExecute() => requests.Count == 0 && TryTake(isLogged: false);
+    public readonly bool TryExecute() => requests.Count == 0 && TryTake(isLogged: false);
 
-    public bool TrySend() => requests.HasRoom && TryTake(isLogged: true);
+    public readonly bool TrySend() => requests.HasRoom && TryTake(isLogged: true);
 
-    private bool TryTake(bool isLogged)
+    public bool TryPeekSet(out PlainSet set)
+    {
+        set = default;
+        if (!requests.HasRoom || !TryPeek(out _peeked, out JuteReader reader) || _peeked.WireOp != OpCode.SetData)
+            return false;
+        set = new PlainSet
+        {
+            Header = _peeked.Own,
+            Path = reader.ReadBuffer(limits.MaxPathBytes),
+            Data = reader.ReadData(limits),
+            Version = reader.ReadInt32(),
+        };
+        return reader.Fault == DecodeFault.None;
+    }
+
+    public readonly void TakeSet()
+    {
+        Expect(_peeked);
+        Skip(_peeked);
+    }
+
+    // The reader is left behind the header.
+    private readonly bool TryPeek(out Head head, out JuteReader reader)
     {
         if (received.TryPeek(limits.MaxFrameBytes, out ReadOnlySpan<byte> frame) != FrameStatus.Complete)
+        {
+            head = default;
+            reader = default;
             return false;
+        }
 
-        var reader = new JuteReader(frame) { Lent = received.Lend(frame.Length) };
+        reader = new JuteReader(frame) { Lent = received.Lend(frame.Length) };
         int xid = reader.ReadInt32();
         var wireOp = (OpCode)reader.ReadInt32();
         RequestHeader own =
             requests.Dialect == WireDialect.Coordination ? new RequestHeader(xid, reader.ReadInt32()) : default;
-        var head = new Head(xid, wireOp, own, frame.Length, isLogged);
+        head = new Head(xid, wireOp, own, frame.Length);
+        return true;
+    }
+
+    private readonly bool TryTake(bool isLogged)
+    {
+        if (!TryPeek(out Head head, out JuteReader reader))
+            return false;
 
         // Arguments are evaluated from left to right, so the fault is that of the whole request.
-        bool isTaken = wireOp switch
+        bool isTaken = head.WireOp switch
         {
             OpCode.SetData => TryTake<SetDataRequest, SetDataResponse>(
-                head, RequestRecords.ReadSetData(ref reader, limits), reader.Fault),
+                head, isLogged, RequestRecords.ReadSetData(ref reader, limits), reader.Fault),
             OpCode.Create or OpCode.Create2 or OpCode.CreateContainer or OpCode.CreateTtl =>
                 TryTake<CreateRequest, CreateResponse>(
-                    head, RequestRecords.ReadCreate(ref reader, wireOp, limits), reader.Fault),
+                    head, isLogged, RequestRecords.ReadCreate(ref reader, head.WireOp, limits), reader.Fault),
             _ => false,
         };
         if (isTaken)
-            received.Skip(FrameScanner.PrefixBytes + frame.Length);
+            Skip(head);
         return isTaken;
     }
 
-    private bool TryTake<T, R>(in Head head, in T request, DecodeFault fault)
+    private readonly bool TryTake<T, R>(in Head head, bool isLogged, in T request, DecodeFault fault)
         where T : struct, IRequest<R>
         where R : Response
     {
         if (fault != DecodeFault.None)
             return false;
-        if (head.IsLogged)
+        if (isLogged)
         {
-            requests.Expect(new PendingAnswer(head.Xid, head.WireOp, receivedAt) { Bytes = head.FrameBytes });
+            Expect(head);
             ensemble.Requests.Admit(head.Own, request); // The caller has checked that it parks nothing.
             return true;
         }
@@ -77,5 +112,10 @@ internal readonly struct PlainWrites(
         return true;
     }
 
-    private readonly record struct Head(int Xid, OpCode WireOp, RequestHeader Own, int FrameBytes, bool IsLogged);
+    private readonly void Expect(in Head head) =>
+        requests.Expect(new PendingAnswer(head.Xid, head.WireOp, receivedAt) { Bytes = head.FrameBytes });
+
+    private readonly void Skip(in Head head) => received.Skip(FrameScanner.PrefixBytes + head.FrameBytes);
+
+    private readonly record struct Head(int Xid, OpCode WireOp, RequestHeader Own, int FrameBytes);
 }

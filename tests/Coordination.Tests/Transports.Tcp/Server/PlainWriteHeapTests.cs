@@ -13,8 +13,8 @@ namespace Coordination.Tests.Transports.Tcp.Server;
 public sealed class PlainWriteHeapTests
 {
     // Then the ensemble closes the connection inside its gate, before the log can hand the write back.
-    [Fact]
-    public async Task The_error_does_not_leave_the_ensemble()
+    [Theory, InlineData("/"), InlineData("/ä")]
+    public async Task The_error_does_not_leave_the_ensemble(string path)
     {
         var (log, logger) = (new FailingLog(), new RecordingLogger());
         await using var ensemble = new CoordinationEnsemble(new ZnodeTree(), log, new EnsembleOptions());
@@ -25,7 +25,7 @@ public sealed class PlainWriteHeapTests
         });
         await using RawClient client = await log.Held.CommitUntilAsync(ensemble, RawClient.OpenAsync(server.EndPoint));
 
-        await client.RequestAsync(1, new SetDataRequest("/", new byte[1], -1));
+        await client.RequestAsync(1, new SetDataRequest(path, new byte[1], -1));
 
         Assert.Null(await client.ReadFrameAsync());
         await server.DisposeAsync();
@@ -41,7 +41,7 @@ public sealed class PlainWriteHeapTests
         public bool OrdersAtOnce => false;
 
         public bool TryOrder(in Command command, object? origin, out Zxid zxid, out long timeMs) =>
-            command.Body is SetDataRequest
+            command.Body.OpCode == OpCode.SetData
                 ? throw new InsufficientMemoryException()
                 : Held.TryOrder(command, origin, out zxid, out timeMs);
 

@@ -14,6 +14,7 @@ internal sealed class Multi(ZnodeJournal journal)
         IReadOnlyList<IRequest> operations = request.Operations ?? [];
         var results = new OperationResult[operations.Count];
         int reported = context.Reported;
+        long outlivedBytes = tree.Store.Captured.OutlivedBytes;
         tree.Store.Begin(journal);
         for (int i = 0; i < results.Length; i++)
         {
@@ -25,6 +26,7 @@ internal sealed class Multi(ZnodeJournal journal)
             }
 
             tree.Store.RollBack();
+            tree.Store.Captured.OnRolledBack(outlivedBytes);
             context.TakeBackReports(reported);
             answer = Failed(operations, i, code);
             return code;

@@ -6,8 +6,8 @@ internal sealed class CapturedRecords
     private long _zxid = long.MinValue; // Of the newest image.
 
     /// <summary>
-    /// The size of the records that the tree has given up while its newest image had them, in bytes. It only grows. The
-    /// gain since an image was taken estimates the memory that it takes to keep this image.
+    /// The size of the records that the tree has given up while its newest image had them, in bytes. No command lowers
+    /// it. The gain since an image was taken estimates the memory that it takes to keep this image.
     /// </summary>
     public long OutlivedBytes { get; private set; }
 
@@ -15,6 +15,9 @@ internal sealed class CapturedRecords
 
     /// <summary>Lets all records change in place again. Call it only if no image will be read any more.</summary>
     public void ForgetImages() => _zxid = long.MinValue;
+
+    /// <summary>Notes that the tree has got back all records that it gave up since it had this count.</summary>
+    public void OnRolledBack(long outlivedBytes) => OutlivedBytes = outlivedBytes;
 
     public bool Has(in ZnodeHeader header) => header.Mzxid <= _zxid;
 

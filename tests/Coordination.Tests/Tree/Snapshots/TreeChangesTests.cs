@@ -216,6 +216,20 @@ public sealed class TreeChangesTests
     }
 
     [Fact]
+    public void The_records_of_a_failed_transaction_do_not_count()
+    {
+        Orderer tree = Fill(10);
+        tree.Tree.Capture();
+        tree.Delete("/a/1");
+        long before = tree.Tree.Captured.OutlivedBytes;
+
+        tree.Apply(new MultiRequest(
+            [new SetDataRequest("/a/7", default, -1), new DeleteRequest("/a/8", -1), new DeleteRequest("/none", -1)]));
+
+        Assert.Equal((true, before), (before > 0, tree.Tree.Captured.OutlivedBytes));
+    }
+
+    [Fact]
     public void A_record_that_moves_to_another_segment_counts_too()
     {
         Orderer tree = Fill(2_000);

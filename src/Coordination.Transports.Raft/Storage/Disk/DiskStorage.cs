@@ -17,6 +17,9 @@ internal sealed class DiskStorage(string root) : IStorage
 
     public SpareFiles Spares { get; init; } = new(Path.GetFullPath(root));
 
+    /// <summary>Syncs a directory that is not held open. A test can let that fail.</summary>
+    public Action<string> SyncByPath { get; init; } = Posix.SyncDirectory;
+
     /// <summary>The scheduler that frees the room of deleted files.</summary>
     public IWorkScheduler Background { get; init; } = WorkScheduler.ThreadPool;
 
@@ -152,7 +155,7 @@ internal sealed class DiskStorage(string root) : IStorage
         if (_locked is { Handle: { IsClosed: false } handle } && _locked.Name == name)
             Posix.SyncDirectory(handle, Locate(name));
         else
-            Posix.SyncDirectory(Locate(name));
+            SyncByPath(Locate(name));
     }
 
     public IDisposable Lock(string name, string directory) => Do<IDisposable>(name, DiskError.Locked, path =>

@@ -129,6 +129,22 @@ public sealed class SpareFilesTests : IDisposable
         Assert.Equal((0, _keeps ? Old.Length : 0), (before.Length, after.Length));
     }
 
+    // A power cut could bring its old name back, with the new content.
+    [Fact]
+    public void A_file_is_not_used_again_if_the_sync_of_its_directory_fails()
+    {
+        var storage = new DiskStorage(_folder.FullName)
+        {
+            Spares = _storage.Spares,
+            SyncByPath = static path => throw new StorageException(StorageFault.Failed, $"{path} cannot be synced."),
+        };
+
+        Assert.Throws<StorageException>(() => storage.DeleteWithoutWaiting([Put("log/old")]));
+        using IStorageFile next = storage.Reuse("log/next");
+
+        Assert.Equal((0, _keeps), (next.Length, File.Exists(storage.Locate("log/old.spare"))));
+    }
+
     [Fact]
     public void A_spare_file_may_be_deleted_at_any_time()
     {

@@ -78,7 +78,7 @@ internal sealed class EnsembleConnectionRequests(EnsembleConnection connection)
         }
     }
 
-    /// <summary>Like <see cref="Admit{T}"/>, for a set that is certain to go into the log at once.</summary>
+    /// <summary>Like <see cref="Admit{T}"/>, for a set that will be neither parked nor refused.</summary>
     public void SendToLog(in RequestHeader header, ReusedSet set)
     {
         try

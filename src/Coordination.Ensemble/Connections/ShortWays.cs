@@ -114,7 +114,7 @@ internal readonly struct ShortWays(EnsembleConnection connection)
     private bool TrySendSet<TWrites>(ref TWrites writes)
         where TWrites : struct, IPlainWrites
     {
-        ReusedSet set = State.Bodies.PlainSet;
+        ReusedSet set = State.Bodies.ReceivedSet;
         if (!writes.TryPeekSet(out PlainSet next) || !connection.IsIdentified || connection.IsReadOnly
             || State.Log.IsBusy || !State.Rules.AllowsAnySet(next.Path.Length, next.Data.Length)
             || !set.TrySetPath(next.Path) || RequestRouter.TryFindAnswer(connection, next.Header.Xid, out _))

@@ -16,7 +16,7 @@ internal sealed class CommandBodies(ICommandLog log)
     private readonly bool _areKept = log is not IForgetfulLog;
 
     /// <summary>The object for sets that are taken from received bytes.</summary>
-    public ReusedSet PlainSet { get; } = new();
+    public ReusedSet ReceivedSet { get; } = new();
 
     /// <summary>Returns the object for a request. It is valid until <see cref="Release{T}"/>.</summary>
     public IRequest Take<T>(in T request)

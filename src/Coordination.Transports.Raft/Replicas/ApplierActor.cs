@@ -25,7 +25,7 @@ internal sealed class ApplierActor(
     IWorkScheduler scheduler,
     Action<Exception> fail) : Actor<ApplierMessage>(scheduler, fail)
 {
-    // The greatest number of entries that are decoded together. The ensemble applies no more in one exclusion.
+    // The greatest number of entries that are decoded together. The ensemble applies as many in one exclusion.
     private const int MostAtOnce = CoordinationEnsemble.LargestBatch;
 
     // A command that had to wait for a quorum has an old time too, and needs no warning.
@@ -78,7 +78,7 @@ internal sealed class ApplierActor(
     }
 
     /// <summary>Takes committed entries. Only the core's thread may call this.</summary>
-    public void Take(CommittedRun run) => Post(new ApplierMessage.Committed(run, Backlog.Add(run.Entries.Span)));
+    public void Take(CommittedRun run) => Post(new ApplierMessage.Committed(run, Backlog.Add(run)));
 
     /// <summary>Notes a new role of the core. Only the core's thread may call this.</summary>
     public void Follow(ApplierMessage.Led led)
@@ -177,7 +177,10 @@ internal sealed class ApplierActor(
         EndSyncs();
     }
 
-    /// <summary>The commands of this replica's own clients are decoded too, so all replicas apply the same.</summary>
+    /// <summary>
+    /// Decodes the commands, and compares the digests. The commands of this replica's own clients are decoded too, so
+    /// all replicas apply the same.
+    /// </summary>
     private void Decode(ReadOnlySpan<Entry> entries, ReadOnlySpan<Proposed> own)
     {
         for (int i = 0; i < entries.Length; i++)

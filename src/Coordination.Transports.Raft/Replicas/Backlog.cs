@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Coordination.Raft;
 using Coordination.Raft.Messages;
 
@@ -28,9 +29,9 @@ internal sealed class Backlog(long mostBytes)
     }
 
     /// <summary>Counts committed entries. Returns their size for <see cref="Remove"/>.</summary>
-    public long Add(ReadOnlySpan<Entry> entries)
+    public long Add(CommittedRun run)
     {
-        long bytes = SizeOf(entries);
+        long bytes = SizeOf(run.Entries.Span) + ((long)Unsafe.SizeOf<Proposed>() * run.Own.Length);
         Interlocked.Add(ref _bytes, bytes);
         return bytes;
     }

@@ -31,7 +31,7 @@ internal static class CommandEntry
             SetTime(MemoryMarshal.AsMemory(command.Payload).Span, timeMs);
     }
 
-    /// <summary>Sets the time in a payload. One of another version stays as it is.</summary>
+    /// <summary>Sets the time in a payload. A payload of another version stays as it is.</summary>
     public static void SetTime(Span<byte> payload, long timeMs)
     {
         if (EntryOrigin.TryRead(payload, out _))

@@ -350,6 +350,8 @@ internal sealed class CoreActor(
     /// <summary>Notes committed entries. Returns their <see cref="CommittedRun.Own"/>.</summary>
     private Proposed[]? Settle(ReadOnlySpan<Entry> entries)
     {
+        // The core gives at most 2,048 entries at a time, so the array has less than 85,000 bytes. The garbage
+        // collector puts a larger one into the oldest generation, which keeps the commands long after their end.
         Proposed[]? own = null;
         for (int i = 0; i < entries.Length; i++)
         {
@@ -359,12 +361,12 @@ internal sealed class CoreActor(
             if (entry.Kind == EntryKind.Command)
                 EntryOrigin.TryRead(entry.Payload.Span, out origin);
             exchanges.OnCommitted(entry, origin, parts.Applier.Origin);
-            if (origin.Replica == _self)
-            {
-                (own ??= new Proposed[entries.Length])[i] = _own.OnCommitted(origin.Number);
-                Stall.OnOwnCommit();
-                _ticksSinceCommit = 0;
-            }
+            if (origin.Replica != _self)
+                continue;
+            if (_own.OnCommitted(origin.Number) is { Payload.IsEmpty: false } command)
+                (own ??= new Proposed[entries.Length])[i] = command;
+            Stall.OnOwnCommit();
+            _ticksSinceCommit = 0;
         }
 
         return own;

@@ -35,9 +35,6 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     private long _ended;
     private long _endedBytes;
 
-    /// <summary>The replica's number.</summary>
-    public byte Replica => replica;
-
     /// <summary>The number of the newest command or sync, before any <see cref="Proposed.Renumber"/>.</summary>
     public long LastNumber => Volatile.Read(ref _number);
 

@@ -11,7 +11,7 @@ namespace Coordination.Tree.Commands;
 /// <remarks>Sets are the fastest writes, so they make the longest logs: a start may find 4,000,000 of them.</remarks>
 internal sealed class ReusedSet : IRequest
 {
-    /// <summary>The length of a path up to this one takes one byte in a record.</summary>
+    /// <summary>The longest path, in bytes. A record stores such a length in one byte.</summary>
     public const int LongestPath = 127;
 
     private char[] _path = [];

@@ -8,13 +8,13 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 /// <summary>A replica that is killed again and again must still finish snapshots.</summary>
 public sealed class OverdueSnapshotTests
 {
-    // A snapshot is due after 30 to 50 entries, and overdue after 80.
+    // A snapshot is due after 30 to 50 entries, and overdue after 80. With this seed, a start takes one at 512.
     [Theory]
-    [InlineData(55, false)]
-    [InlineData(100, true)]
-    [InlineData(500, true)] // So long that the start itself takes the snapshot.
-    public Task Only_the_first_snapshot_after_a_start_with_a_long_log_is_hurried(int sets, bool isHurried) =>
-        Simulation.RunAsync(1, async simulation =>
+    [InlineData(55, false, false)]
+    [InlineData(100, true, false)]
+    [InlineData(520, true, true)]
+    public Task Only_the_first_snapshot_after_a_start_with_a_long_log_is_hurried(
+        int sets, bool isHurried, bool isTakenByStart) => Simulation.RunAsync(1, async simulation =>
     {
         var world = new ReplicaUnderTest(simulation)
         {
@@ -26,6 +26,8 @@ public sealed class OverdueSnapshotTests
         world.Configure = null;
 
         await using RunningReplica second = world.Start();
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+        Assert.Equal(isTakenByStart, new SnapshotFiles(world.Disk).List().Count > 0);
         await SetAsync(simulation, second, times: 1);
         Assert.Single(new SnapshotFiles(world.Disk).List());
         Assert.Equal(isHurried, second.IsSnapshotHurried);

@@ -16,6 +16,9 @@ internal class EncodingLog : ICommandLog
     /// <summary>Whether the last set has come on the short way.</summary>
     public bool WasShort { get; private set; }
 
+    /// <summary>The greatest number of commands that it has held together.</summary>
+    public int MostHeld { get; private set; }
+
     public bool OrdersAtOnce => false;
 
     public bool IsBusy { get; set; }
@@ -28,6 +31,7 @@ internal class EncodingLog : ICommandLog
         if (command.Body.OpCode == OpCode.SetData)
             Sets.Add(Convert.ToHexString(record));
         WasShort = command.Body is ReusedSet;
+        MostHeld = Math.Max(MostHeld, Held.Count + 1);
 
         Assert.True(CommandCodec.TryRead(record, out Command read, out _, set: this is Forgetful ? new() : null));
         return Held.TryOrder(read, origin, out zxid, out timeMs);

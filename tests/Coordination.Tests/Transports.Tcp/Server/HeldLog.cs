@@ -12,6 +12,9 @@ internal sealed class HeldLog : ICommandLog
 
     public bool OrdersAtOnce => false;
 
+    /// <summary>The number of commands that are proposed, and not committed.</summary>
+    public int Count => _proposed.Count;
+
     public bool TryOrder(in Command command, object? origin, out Zxid zxid, out long timeMs)
     {
         _proposed.Enqueue(new LoggedCommand(command, origin));

@@ -1,14 +1,10 @@
-using System.Net;
+using System.Buffers.Binary;
 using System.Text;
 using Coordination.Ensemble;
 using Coordination.Internal;
 using Coordination.Protocol;
 using Coordination.Requests;
-using Coordination.Transports;
-using Coordination.Transports.Tcp.Server;
-using Coordination.Tree;
 using Coordination.Tree.Commands;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.Transports.Tcp.Server;
 
@@ -21,51 +17,51 @@ public sealed class LoggedSetTests
     private static readonly byte[] Data = [1, 2, 3];
 
     [Theory, InlineData(WireDialect.Apache), InlineData(WireDialect.Coordination)]
-    public Task Paths_and_data_have_the_same_outcome(WireDialect dialect) => CompareAsync(dialect, async way =>
+    public Task Paths_and_data_have_the_same_outcome(WireDialect dialect) => CompareAsync(dialect, async world =>
     {
         string longest = "/" + new string('a', ReusedSet.LongestPath - 1);
         foreach (string path in (string[])["/a", "/ä", longest, longest + "a"])
         {
-            await way.AskAsync(new CreateRequest(path, Data, Acl.Open, CreateMode.Persistent));
-            Assert.Equal(ErrorCode.Ok, await way.SetAsync(path, isShort: path == "/a" || path == longest));
+            await world.AskAsync(new CreateRequest(path, Data, Acl.Open, CreateMode.Persistent));
+            Assert.Equal(ErrorCode.Ok, await world.SetAsync(path, isShort: path == "/a" || path == longest));
         }
 
         foreach (ReadOnlyMemory<byte> data in (ReadOnlyMemory<byte>[])[NoData.Value, default, new byte[100_000], Data])
         {
-            Assert.Equal(ErrorCode.Ok, await way.AskAsync(new SetDataRequest("/a", data, -1)));
-            await way.AskAsync(new GetDataRequest("/a"));
+            Assert.Equal(ErrorCode.Ok, await world.AskAsync(new SetDataRequest("/a", data, -1)));
+            await world.AskAsync(new GetDataRequest("/a"));
         }
 
-        Assert.Equal(ErrorCode.BadVersion, await way.AskAsync(new SetDataRequest("/a", Data, 1)));
-        Assert.Equal(ErrorCode.NoNode, await way.SetAsync("/none", isShort: true));
+        Assert.Equal(ErrorCode.BadVersion, await world.AskAsync(new SetDataRequest("/a", Data, 1)));
+        Assert.Equal(ErrorCode.NoNode, await world.SetAsync("/none", isShort: true));
         foreach (string path in (string[])["", "a", "/a/", "/a//b", "/a/..", "/a\u007f", "/a\0"])
-            Assert.Equal(ErrorCode.BadArguments, await way.SetAsync(path, isShort: false));
+            Assert.Equal(ErrorCode.BadArguments, await world.SetAsync(path, isShort: false));
     });
 
     [Fact]
-    public Task Events_have_the_paths_of_cold_and_hot_znodes() => CompareAsync(WireDialect.Apache, async way =>
+    public Task Each_event_has_the_path_of_its_znode() => CompareAsync(WireDialect.Apache, async world =>
     {
         for (int i = 0; i < 40; i++)
-            await way.AskAsync(new CreateRequest($"/{i}", Data, Acl.Open, CreateMode.Persistent));
-        await way.AskAsync(new AddWatchRequest("/", AddWatchMode.PersistentRecursive));
+            await world.AskAsync(new CreateRequest($"/{i}", Data, Acl.Open, CreateMode.Persistent));
+        await world.AskAsync(new AddWatchRequest("/", AddWatchMode.PersistentRecursive));
 
         for (int i = 0; i < 200; i++)
         {
-            await way.SetAsync($"/{i % 40}", isShort: true);
-            Assert.EndsWith(Convert.ToHexString(Encoding.ASCII.GetBytes($"/{i % 40}")), way.Told[^2]);
+            await world.SetAsync($"/{i % 40}", isShort: true);
+            Assert.EndsWith(Convert.ToHexString(Encoding.ASCII.GetBytes($"/{i % 40}")), world.Told[^2]);
         }
     });
 
     [Fact]
-    public Task A_refusal_by_the_tree_has_its_reason() => CompareAsync(WireDialect.Coordination, async way =>
+    public Task A_refusal_by_the_tree_has_its_reason() => CompareAsync(WireDialect.Coordination, async world =>
     {
         const string Limits = "/zookeeper/quota/a/zookeeper_limits";
-        await way.AskAsync(new CreateRequest("/zookeeper/quota/a", default, Acl.Open, CreateMode.Persistent));
-        await way.AskAsync(new CreateRequest(Limits, "count=5"u8.ToArray(), Acl.Open, CreateMode.Persistent));
+        await world.AskAsync(new CreateRequest("/zookeeper/quota/a", default, Acl.Open, CreateMode.Persistent));
+        await world.AskAsync(new CreateRequest(Limits, "count=5"u8.ToArray(), Acl.Open, CreateMode.Persistent));
 
-        Assert.Equal(ErrorCode.BadArguments, await way.SetAsync(Limits, isShort: true));
+        Assert.Equal(ErrorCode.BadArguments, await world.SetAsync(Limits, isShort: true));
 
-        Assert.Contains(Convert.ToHexString("quota"u8), way.Told[^1], StringComparison.Ordinal);
+        Assert.Contains(Convert.ToHexString("quota"u8), world.Told[^1], StringComparison.Ordinal);
     });
 
     [Theory]
@@ -74,133 +70,94 @@ public sealed class LoggedSetTests
     [InlineData("/a/b/c/d/e/f/g/h/i", 3, ErrorCode.BadArguments)]
     public Task The_limits_hold(string path, int bytes, ErrorCode code) => CompareAsync(
         WireDialect.Coordination,
-        async way => Assert.Equal(code, await way.AskAsync(new SetDataRequest(path, new byte[bytes], -1))),
+        async world => Assert.Equal(code, await world.AskAsync(new SetDataRequest(path, new byte[bytes], -1))),
         options => (options.Limits.PathDepth, options.Limits.DataBytes) = (8, 3));
 
     [Fact]
     public Task Limits_that_allow_too_long_a_command_close_the_short_way() => CompareAsync(
         WireDialect.Apache,
-        async way => Assert.Equal(ErrorCode.Ok, await way.SetAsync("/", isShort: false)),
+        async world => Assert.Equal(ErrorCode.Ok, await world.SetAsync("/", isShort: false)),
         options => options.Limits.FrameBytes = EnsembleLimits.CommandBytes / 2);
 
+    [Theory, InlineData(2, 1_000), InlineData(1_000, 2)]
+    public Task Only_as_many_sets_are_unanswered_as_the_limits_allow(int ofServer, int ofEnsemble) => CompareAsync(
+        WireDialect.Apache,
+        async world =>
+        {
+            byte[] one = world.Encode(new SetDataRequest("/", Data, -1));
+            await world.SendAsync([.. Enumerable.Repeat(one, 10).SelectMany(frame => frame)]);
+            for (int i = 0; i < 10; i++)
+                Assert.Equal(ErrorCode.Ok, await world.ReadAnswerAsync());
+
+            Assert.InRange(world.Log.MostHeld, 1, 2);
+        },
+        options => options.Limits.Outstanding = ofEnsemble,
+        ofServer);
+
     [Fact]
-    public Task A_set_that_is_done_does_not_reach_the_log_again() => CompareAsync(WireDialect.Coordination, async way =>
+    public Task A_set_without_its_version_is_refused() => CompareAsync(WireDialect.Apache, async world =>
     {
-        await way.SetAsync("/", isShort: true);
-        way.Xid--;
+        byte[] cut = world.Encode(new SetDataRequest("/", Data, 0))[..^sizeof(int)];
+        BinaryPrimitives.WriteInt32BigEndian(cut, cut.Length - sizeof(int));
 
-        await way.SetAsync("/", isShort: false);
+        await world.SendAsync(cut);
 
-        Assert.Equal(way.Told[^2], way.Told[^1]);
+        Assert.Equal(ErrorCode.MarshallingError, await world.ReadAnswerAsync());
     });
 
     [Fact]
-    public Task A_busy_log_refuses_it() => CompareAsync(WireDialect.Coordination, async way =>
+    public Task A_set_that_is_done_is_not_logged_again() => CompareAsync(WireDialect.Coordination, async world =>
     {
-        way.Log.IsBusy = true;
+        await world.SetAsync("/", isShort: true);
+        world.Xid--;
 
-        Assert.Equal(ErrorCode.ThrottledOp, await way.SetAsync("/", isShort: false));
+        await world.SetAsync("/", isShort: false);
+
+        Assert.Equal(world.Told[^2], world.Told[^1]);
+    });
+
+    [Fact]
+    public Task A_busy_log_refuses_it() => CompareAsync(WireDialect.Coordination, async world =>
+    {
+        world.Log.IsBusy = true;
+
+        Assert.Equal(ErrorCode.ThrottledOp, await world.SetAsync("/", isShort: false));
     });
 
     [Fact]
     public Task A_client_without_the_required_identity_is_refused() => CompareAsync(
         WireDialect.Apache,
-        async way => Assert.Equal(ErrorCode.SessionClosedRequireSaslAuth, await way.SetAsync("/", isShort: false)),
+        async world => Assert.Equal(ErrorCode.SessionClosedRequireSaslAuth, await world.SetAsync("/", isShort: false)),
         options => options.RequiredAuthSchemes = ["digest"]);
 
     [Fact]
     public Task A_client_that_may_only_read_is_refused() => CompareAsync(
         WireDialect.Apache,
-        async way =>
+        async world =>
         {
-            way.Ensemble.Suspend();
-            way.Time.Advance(TimeSpan.FromSeconds(3));
-            await way.ConnectAsync();
+            world.Ensemble.Suspend();
+            world.Time.Advance(TimeSpan.FromSeconds(3));
+            await world.ConnectAsync();
 
-            Assert.Equal(ErrorCode.NotReadOnly, await way.SetAsync("/", isShort: false));
+            Assert.Equal(ErrorCode.NotReadOnly, await world.SetAsync("/", isShort: false));
         },
         options => options.ServesReadOnly = true);
 
     private static async Task CompareAsync(
-        WireDialect dialect, Func<Way, Task> act, Action<EnsembleOptions>? configure = null)
+        WireDialect dialect,
+        Func<LoggedWorld, Task> act,
+        Action<EnsembleOptions>? configure = null,
+        int outstanding = 1_000)
     {
-        await using var usual = new Way(new EncodingLog(), dialect, configure);
-        await using var brief = new Way(new EncodingLog.Forgetful(), dialect, configure);
-        foreach (Way way in (Way[])[usual, brief])
+        await using var usual = new LoggedWorld(new EncodingLog(), dialect, configure, outstanding);
+        await using var brief = new LoggedWorld(new EncodingLog.Forgetful(), dialect, configure, outstanding);
+        foreach (LoggedWorld world in (LoggedWorld[])[usual, brief])
         {
-            await way.ConnectAsync();
-            await act(way);
+            await world.ConnectAsync();
+            await act(world);
         }
 
         Assert.Equal(usual.Log.Sets, brief.Log.Sets);
         Assert.Equal(usual.Told, brief.Told);
-    }
-
-    private sealed class Way : IAsyncDisposable
-    {
-        private readonly List<RawClient> _clients = [];
-        private readonly CoordinationServer _server;
-        private readonly WireDialect _dialect;
-
-        public Way(EncodingLog log, WireDialect dialect, Action<EnsembleOptions>? configure)
-        {
-            var options = new EnsembleOptions { TimeProvider = Time };
-            configure?.Invoke(options);
-            (Log, _dialect, Ensemble) = (log, dialect, new CoordinationEnsemble(new ZnodeTree(), log, options));
-            _server = CoordinationServer.Start(Ensemble, new() { EndPoint = new IPEndPoint(IPAddress.Loopback, 0) });
-        }
-
-        public FakeTimeProvider Time { get; } = new();
-
-        public EncodingLog Log { get; }
-
-        public CoordinationEnsemble Ensemble { get; }
-
-        /// <summary>All answers and events.</summary>
-        public List<string> Told { get; } = [];
-
-        /// <summary>The xid of the last request.</summary>
-        public int Xid { get; set; }
-
-        public async Task ConnectAsync()
-        {
-            _clients.Add(await RawClient.DialAsync(_server.EndPoint));
-            var asked = new ConnectRequest(SessionId.None, default, 40_000, Zxid.None, AcceptsReadOnly: true);
-            WireExtension? extension = _dialect == WireDialect.Apache ? null : WireExtension.Current;
-            await Log.Held.CommitUntilAsync(
-                Ensemble, _clients[^1].GreetAsync(new ConnectFrame(asked, Extension: extension)));
-        }
-
-        /// <summary>Sets a path, valid or not. Asserts whether that takes the short way, if the log has one.</summary>
-        public async Task<ErrorCode> SetAsync(string path, bool isShort)
-        {
-            int before = Log.Sets.Count;
-            ErrorCode code = await AskAsync(new SetDataRequest(ZPath.Trusted(path), Data, -1));
-            Assert.Equal(isShort && Log is IForgetfulLog, Log.Sets.Count > before && Log.WasShort);
-            return code;
-        }
-
-        public async Task<ErrorCode> AskAsync<T>(T request)
-            where T : struct, IRequest
-        {
-            await _clients[^1].RequestAsync(++Xid, request, _dialect);
-            while (true)
-            {
-                byte[]? frame = await Log.Held.CommitUntilAsync(Ensemble, _clients[^1].ReadFrameAsync());
-                Assert.NotNull(frame);
-                Told.Add(Convert.ToHexString(frame));
-                Assert.Equal(DecodeFault.None, AnswerDecoder.ReadHeader(frame, out ReplyHeader header));
-                if (header.Xid == Xid)
-                    return header.Code;
-            }
-        }
-
-        public async ValueTask DisposeAsync()
-        {
-            foreach (RawClient client in _clients)
-                await client.DisposeAsync();
-            await _server.DisposeAsync();
-            await Ensemble.DisposeAsync();
-        }
     }
 }

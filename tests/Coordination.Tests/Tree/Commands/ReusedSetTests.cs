@@ -7,6 +7,7 @@ using Coordination.Tree;
 using Coordination.Tree.Commands;
 using Coordination.Tree.Security;
 using Coordination.Tree.Snapshots;
+using Coordination.Tree.Znodes;
 
 namespace Coordination.Tests.Tree.Commands;
 
@@ -120,6 +121,27 @@ public sealed class ReusedSetTests
             if (tree.Apply(read with { Zxid = new Zxid(tree.LastZxid.Value + 1) }, changes).Code != ErrorCode.Ok)
                 Assert.Fail("The set was refused.");
         }
+    }
+
+    [Fact]
+    public void It_reports_its_path_in_a_tree_that_is_too_large_for_the_cache()
+    {
+        var (tree, set, changes) = (new ZnodeTree(), new ReusedSet { Version = -1 }, new List<Change>());
+        string[] paths = [.. Enumerable.Range(0, 4 * LookAhead.FewestSlots).Select(number => $"/{number}")];
+        foreach (string path in paths)
+            Apply(new CreateRequest(path, default, Acl.Open, CreateMode.Persistent));
+        changes.Clear();
+
+        foreach (string path in paths)
+        {
+            Assert.True(set.TrySetPath(Encoding.ASCII.GetBytes(path)));
+            Apply(set);
+        }
+
+        Assert.Equal(paths, changes.Select(change => change.Path.Value));
+
+        void Apply(IRequest request) =>
+            tree.Apply(CommandOf(request) with { Zxid = new Zxid(tree.LastZxid.Value + 1) }, changes);
     }
 
     private static string Describe(Change change) =>

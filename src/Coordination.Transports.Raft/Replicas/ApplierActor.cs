@@ -28,16 +28,12 @@ internal sealed class ApplierActor(
     // The greatest number of entries that are decoded together. The ensemble applies as many in one exclusion.
     private const int MostAtOnce = CoordinationEnsemble.LargestBatch;
 
-    // A command that had to wait for a quorum has an old time too, and needs no warning.
-    private const long MostBehindMs = 10 * 60_000;
-
     private readonly DecodedCommands _decoded = new(restored.Origin, areReplayed: false)
     {
         TimeMs = PlantedBugs.IsOn(PlantedBugs.ForgetsTime) ? 0 : restored.Tree.LastTimeMs,
     };
 
     private readonly List<ApplierMessage.Synced> _syncs = [];
-    private long _behindTerm;
     private long _latestInstall;
     private bool _isOvertaken;
 
@@ -50,7 +46,11 @@ internal sealed class ApplierActor(
     /// <summary>
     /// Warns that the clock of a leader is far behind the time of the tree. Called once per term, with its leader.
     /// </summary>
-    public Action<string, long, TimeSpan>? Behind { get; init; }
+    public Action<string, long, TimeSpan> Behind
+    {
+        init => _decoded.Behind = (term, lag) =>
+            value(standing.LeaderIn(term) is > 0 and var id ? $"replica {id}" : "a replica", term, lag);
+    }
 
     /// <summary>The beginning of the cluster, from which the zxids of entries follow.</summary>
     public ClusterOrigin Origin { get; } = restored.Origin;
@@ -164,7 +164,13 @@ internal sealed class ApplierActor(
     {
         ReadOnlySpan<Entry> entries = run.Entries.Span;
         ReadOnlySpan<Proposed> own = run.Own.Span;
-        Decode(entries, own);
+        foreach (ref readonly Entry entry in entries)
+        {
+            if (entry.Kind == EntryKind.Digest)
+                digests.Compare(entry, snapshots.Members);
+        }
+
+        _decoded.Add(entries, own); // Commands of this replica's clients too, so that all replicas apply the same.
         foreach (ref readonly LoggedCommand logged in _decoded.All)
             Notice(logged);
 
@@ -175,31 +181,6 @@ internal sealed class ApplierActor(
         standing.OnTermApplied(entries[^1].Term);
         snapshots.OnApplied(entries);
         EndSyncs();
-    }
-
-    /// <summary>
-    /// Decodes the commands, and compares the digests. The commands of this replica's own clients are decoded too, so
-    /// all replicas apply the same.
-    /// </summary>
-    private void Decode(ReadOnlySpan<Entry> entries, ReadOnlySpan<Proposed> own)
-    {
-        for (int i = 0; i < entries.Length; i++)
-        {
-            ref readonly Entry entry = ref entries[i];
-            if (entry.Kind == EntryKind.Digest)
-                digests.Compare(entry, snapshots.Members);
-            if (entry.Kind != EntryKind.Command)
-                continue;
-            long writtenMs = _decoded.Add(entry, own.IsEmpty ? null : own[i].Origin);
-            if (_decoded.TimeMs - writtenMs > MostBehindMs && _behindTerm != entry.Term)
-                WarnOfClock(entry.Term, TimeSpan.FromMilliseconds(_decoded.TimeMs - writtenMs));
-        }
-    }
-
-    private void WarnOfClock(long term, TimeSpan behind)
-    {
-        _behindTerm = term;
-        Behind?.Invoke(standing.LeaderIn(term) is > 0 and var id ? $"replica {id}" : "a replica", term, behind);
     }
 
     private void Notice(in LoggedCommand logged)

@@ -60,9 +60,10 @@ internal sealed class TreeReplay(RestoredTree restored)
                 Follow(entry);
             else if (entry.Kind == EntryKind.Digest)
                 StateDigests.RequireKnown(entry);
-            else if (entry.Kind == EntryKind.Command && !PlantedBugs.IsOn(PlantedBugs.ReplaysNothing))
-                _decoded.Add(entry, origin: null);
         }
+
+        if (!PlantedBugs.IsOn(PlantedBugs.ReplaysNothing))
+            _decoded.Add(entries);
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)] // As above.

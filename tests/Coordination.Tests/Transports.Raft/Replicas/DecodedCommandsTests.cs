@@ -29,7 +29,7 @@ public sealed class DecodedCommandsTests
         var set = new SetDataRequest("/a", new byte[10], Version: -1);
         var command = new Command(default, 0, SessionId.None, 0, 0, 0, Identities.Anonymous, set);
         byte[] payload = new PayloadBuffer().Write(new EntryOrigin(Replica: 1, Number: 1), command).ToArray();
-        decoded.Add(new Entry(index: 2, term: 1, EntryKind.Command, payload), origin: null);
+        decoded.Add([new Entry(index: 2, term: 1, EntryKind.Command, payload)]);
         Assert.IsType<ReusedSet>(decoded.All[0].Command.Body);
         return new WeakReference(payload);
     }

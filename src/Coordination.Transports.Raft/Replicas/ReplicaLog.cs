@@ -71,8 +71,9 @@ internal sealed class ReplicaLog(byte replica, long firstNumber, TimeProvider ti
     public bool TryOrder(in Command command, object? origin, out Zxid zxid, out long timeMs)
     {
         (zxid, timeMs) = (default, 0);
-        Memory<byte> payload = _payloads.Write(new EntryOrigin(replica, _number + 1), command, _leads && !isAlone);
-        CommandEntry.SetTime(payload.Span, Clock.NowMs);
+        Memory<byte> payload =
+            _payloads.Write(new EntryOrigin(replica, _number + 1), command, stays: _leads && !isAlone);
+        CommandEntry.SetTime(payload.Span, Clock.NowMs); // Cheaper than a copy of the command with that time.
         var proposed = new Proposed(++_number, origin, payload);
         _thread.OnCommand();
         Core?.Post(new CoreMessage(null, proposed));

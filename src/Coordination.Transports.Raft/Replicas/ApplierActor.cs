@@ -25,8 +25,9 @@ internal sealed class ApplierActor(
     IWorkScheduler scheduler,
     Action<Exception> fail) : Actor<ApplierMessage>(scheduler, fail)
 {
-    // The greatest number of entries that are decoded together. The ensemble applies as many in one exclusion.
-    private const int MostAtOnce = CoordinationEnsemble.LargestBatch;
+    // The greatest number of entries applied at once. A start may apply a long log, and its commands must not all be
+    // in memory together.
+    private const int MostAtOnce = 1_024;
 
     private readonly DecodedCommands _decoded = new(restored.Origin, areReplayed: false)
     {

@@ -12,7 +12,7 @@ public sealed class OutrunSnapshotTests
 {
     private const int Limit = 5_000;
 
-    // A snapshot is due after 3,750 to 6,250 writes, and up to 256 are applied at a time.
+    // A snapshot is due after 3,750 to 6,250 writes, and up to 1,024 are applied at a time.
     [Theory]
     [InlineData(3_000, 20_000, false)]
     [InlineData(3_000, 27_000, true)]

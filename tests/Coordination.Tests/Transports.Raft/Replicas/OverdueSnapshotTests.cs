@@ -8,11 +8,11 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 /// <summary>A replica that is killed again and again must still finish snapshots.</summary>
 public sealed class OverdueSnapshotTests
 {
-    // A snapshot is due after 30 to 50 entries, and overdue after 80. With this seed, a start takes one at 512.
+    // A snapshot is due after 30 to 50 entries, and overdue after 80. A start takes one after 480 to 800.
     [Theory]
     [InlineData(55, false, false)]
     [InlineData(100, true, false)]
-    [InlineData(520, true, true)]
+    [InlineData(900, true, true)]
     public Task Only_the_first_snapshot_after_a_start_with_a_long_log_is_hurried(
         int sets, bool isHurried, bool isTakenByStart) => Simulation.RunAsync(1, async simulation =>
     {

@@ -184,23 +184,47 @@ public sealed class MissedSnapshotTests
         await world.PassAsync(5_000);
         LogPosition first = world.SnapshotsOf(3)[0];
 
-        for (byte id = 1; id <= 2; id++)
-        {
-            world.Network.Cut(id, 3);
-            world.Network.Cut(3, id);
-            world.Network.Break(id, 3);
-        }
-
-        await world.PassAsync(5_000); // A leader that still hears it would keep the entries that it needs.
-        await WriteAsync(simulation, world.Replicas[1], 200);
-        world.Network.Heal();
-        await world.PassAsync(10_000);
+        await LeaveBehindAsync(simulation, world);
         Assert.DoesNotContain(first, world.SnapshotsOf(3));
         gate.Open();
         await world.PassAsync(5_000);
 
         Assert.Null(slow.Ensemble.Failure);
         Assert.Equal(world.Replicas[1].Ensemble.Digest, slow.Ensemble.Digest);
+        await world.StopAllAsync();
+    });
+
+    /// <summary>Otherwise they would count against the limits for pending commands until the replica ends.</summary>
+    [Fact]
+    public Task Commands_that_are_passed_over_with_it_are_not_pending_any_more() =>
+        Simulation.SweepAsync(3, async simulation =>
+    {
+        bool isSlow = false;
+        var gate = new Gate(WorkScheduler.For(simulation.TimeProvider), holds: _ => isSlow);
+        var world = new MemberWorld(simulation) { Tick = TimeSpan.FromMilliseconds(200) };
+        RunningReplica slow = await StartWithGateAsync(simulation, world, gate);
+
+        // A client comes right after the first snapshot, while the last confirmation of the replica still holds.
+        byte leader = await OutrunAsync(simulation, world);
+        isSlow = true;
+        await world.StopAsync(leader);
+        while (!world.HasGotSnapshot(3))
+            await world.PassAsync(10);
+        await world.PassAsync(100);
+        LogPosition first = world.SnapshotsOf(3)[0];
+        using ITransportConnection connection = slow.Ensemble.Accept(new RecordingSink(), new ConnectionOrigin());
+        connection.Connect(new ConnectRequest(SessionId.None, default, 30_000, Zxid.None, AcceptsReadOnly: false));
+        await world.PassAsync(1_000);
+        Assert.True(slow.HasPendingCommands);
+
+        world.Start(leader, 1, 2, 3);
+        await LeaveBehindAsync(simulation, world);
+        Assert.DoesNotContain(first, world.SnapshotsOf(3));
+        gate.Open();
+        await world.PassAsync(5_000);
+
+        Assert.Null(slow.Ensemble.Failure);
+        Assert.False(slow.HasPendingCommands);
         await world.StopAllAsync();
     });
 
@@ -237,22 +261,13 @@ public sealed class MissedSnapshotTests
         bool isSlow = false;
         var gate = new Gate(WorkScheduler.For(simulation.TimeProvider), holds: _ => isSlow);
         var world = new MemberWorld(simulation) { Tick = TimeSpan.FromMilliseconds(200) };
-        await world.StartThreeAsync();
-        await world.StopAsync(3);
-        await WriteAsync(simulation, world.Replicas[1], 1);
-        world.AppliesOn = gate;
-        RunningReplica slow = world.Start(3, 1, 2, 3);
-        await world.PassAsync(5_000);
+        RunningReplica slow = await StartWithGateAsync(simulation, world, gate);
         using ITransportConnection connection =
             slow.Ensemble.Accept(new RecordingSink(), new ConnectionOrigin { RemembersAnswers = false });
         connection.Connect(new ConnectRequest(SessionId.None, default, 30_000, Zxid.None, AcceptsReadOnly: false));
         await world.PassAsync(1_000);
 
-        // The next leader has a snapshot in the place of the entries that the slow one lacks.
-        byte leader = world.Leader;
-        world.Network.Cut(leader, 3);
-        await WriteAsync(simulation, world.Replicas[leader], 60);
-        world.Network.Cut(3, leader);
+        byte leader = await OutrunAsync(simulation, world);
         isSlow = true;
         await world.StopAsync(leader);
         for (int xid = 1; xid <= 900; xid++)
@@ -295,6 +310,48 @@ public sealed class MissedSnapshotTests
         Assert.Contains(world.LogOf(leader).Lines, line => line.Id == EventIds.SendingStopped);
         await world.StopAllAsync();
     });
+
+    /// <summary>Starts three members, and returns member 3. It follows, and its applier is behind a gate.</summary>
+    private static async Task<RunningReplica> StartWithGateAsync(Simulation simulation, MemberWorld world, Gate gate)
+    {
+        await world.StartThreeAsync();
+        await world.StopAsync(3);
+        await WriteAsync(simulation, world.Replicas[1], 1);
+        world.AppliesOn = gate;
+        RunningReplica third = world.Start(3, 1, 2, 3);
+        world.AppliesOn = null;
+        await world.PassAsync(5_000);
+        return third;
+    }
+
+    /// <summary>
+    /// Cuts member 3 from the leader, and returns the leader. The next one has a snapshot in the place of the entries
+    /// that member 3 lacks.
+    /// </summary>
+    private static async Task<byte> OutrunAsync(Simulation simulation, MemberWorld world)
+    {
+        byte leader = world.Leader;
+        world.Network.Cut(leader, 3);
+        await WriteAsync(simulation, world.Replicas[leader], 60);
+        world.Network.Cut(3, leader);
+        return leader;
+    }
+
+    /// <summary>Cuts member 3 off until it needs a snapshot, and lets it get one.</summary>
+    private static async Task LeaveBehindAsync(Simulation simulation, MemberWorld world)
+    {
+        for (byte id = 1; id <= 2; id++)
+        {
+            world.Network.Cut(id, 3);
+            world.Network.Cut(3, id);
+            world.Network.Break(id, 3);
+        }
+
+        await world.PassAsync(5_000); // A leader that still hears it would keep the entries that it needs.
+        await WriteAsync(simulation, world.Replicas[1], 200);
+        world.Network.Heal();
+        await world.PassAsync(10_000);
+    }
 
     private static async Task WriteAsync(Simulation simulation, RunningReplica replica, int times)
     {

@@ -34,6 +34,9 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
     /// <summary>Whether the writes of snapshots fail as if the heap were full.</summary>
     public bool SnapshotsLackMemory { get; set; }
 
+    /// <summary>Called with the name of a file before each read of it. It may let time pass.</summary>
+    public Action<string>? Reading { get; set; }
+
     /// <summary>Called when an operation ends the process.</summary>
     public Action? Stopped { get; init; }
 
@@ -299,6 +302,7 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
 
         public int Read(long offset, Span<byte> into)
         {
+            disk.Reading?.Invoke(name);
             if (file.IsUnreadable)
                 throw new StorageException(StorageFault.Failed, $"{disk.Locate(name)} could not be read.");
             return file.Read(offset, into);

@@ -61,6 +61,8 @@ internal sealed partial class SnapshotSender(
 
     protected override void On(List<SnapshotSenderMessage> messages)
     {
+        // This disk may be slow. Answers that come meanwhile wait for the next run, and are not late.
+        long now = time.GetTimestamp();
         foreach (SnapshotSenderMessage message in messages)
             Take(message);
 
@@ -69,7 +71,7 @@ internal sealed partial class SnapshotSender(
             if (sending.IsDropped)
                 GiveUpAfterPause(peer, sending);
             else
-                GiveUpIfOverdue(peer, sending);
+                GiveUpIfOverdue(peer, sending, now);
         }
 
         _interrupted.CloseOld();
@@ -114,20 +116,20 @@ internal sealed partial class SnapshotSender(
         GiveUp(peer, sending, "the replica has dropped it, see its log");
     }
 
-    private void GiveUpIfOverdue(byte peer, OutgoingSnapshot sending)
+    private void GiveUpIfOverdue(byte peer, OutgoingSnapshot sending, long now)
     {
         int late = _late.GetValueOrDefault(peer);
-        TimeSpan patience = IsBeingChecked(sending) ? PatienceAtEnd * (1 + (sending.Bytes >> 30)) : Patience;
+        TimeSpan patience = IsBeingChecked(sending, now) ? PatienceAtEnd * (1 + (sending.Bytes >> 30)) : Patience;
         patience *= 1 << late;
-        if (time.GetElapsedTime(sending.Asked) <= patience)
+        if (time.GetElapsedTime(sending.Asked, now) <= patience)
             return;
         _late[peer] = Math.Min(late + 1, MostDoublings);
         GiveUp(peer, sending, $"the replica has not answered for {(long)patience.TotalSeconds} s", mayResume: true);
     }
 
     // The notices of the replica go on during its check. If they end, the last part or its answer was lost.
-    private bool IsBeingChecked(OutgoingSnapshot sending) =>
-        sending.AwaitsCheck && time.GetElapsedTime(sending.Noticed) <= Patience + (Tick * Standing.PatienceTicks);
+    private bool IsBeingChecked(OutgoingSnapshot sending, long now) =>
+        sending.AwaitsCheck && time.GetElapsedTime(sending.Noticed, now) <= Patience + (Tick * Standing.PatienceTicks);
 
     private void Begin(byte peer, long term, long logStart, long commit)
     {
@@ -331,6 +333,7 @@ internal sealed partial class SnapshotSender(
         sending.Confirm(offset);
         while (sending.TryReadPart(out PeerMessage.SnapshotPart? part))
             parts.Peers.Send(peer, part);
+        sending.Noticed = sending.Asked = time.GetTimestamp(); // The time of reading is not the replica's.
     }
 
     private void GiveUp(byte peer, OutgoingSnapshot sending, string reason, bool mayResume = false)

@@ -41,6 +41,36 @@ public sealed class SlowSnapshotTests
         Assert.Equal(2, LinesOf(worlds[2], EventIds.ReceivingStopped).Length);
     });
 
+    /// <summary>With two members that lag, the answers of each wait while a part for the other is read.</summary>
+    [Theory, InlineData(3), InlineData(5)]
+    public Task The_leader_does_not_take_its_own_slow_disk_for_a_silent_member(int voters) =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        world.ClockOf = id => world.ProcessOf(id).TimeProvider;
+        await world.StartVotersAsync(voters);
+        byte leader = world.Leader;
+        byte[] all = [.. world.Replicas.Keys];
+        byte[] late = [.. all.Where(id => id != leader).Take(voters / 2)];
+        foreach (byte id in late)
+            await world.StopAsync(id);
+        await using (CoordinationClient client = await world.ConnectAsync("writer", leader))
+        {
+            for (int i = 0; i < 100; i++)
+                await client.CreateAsync("/a-", new byte[i < 4 ? 900_000 : 0], CreateMode.PersistentSequential);
+        }
+
+        await world.PassAsync(5_000);
+        world.DiskOf(leader).Reading = _ => world.ProcessOf(leader).Work(TimeSpan.FromSeconds(3));
+        foreach (byte id in late)
+            world.Start(id, all);
+        await world.PassAsync(60_000);
+
+        Assert.All(late, id => Assert.True(world.HasGotSnapshot(id)));
+        Assert.DoesNotContain(world.LogOf(leader).Lines, line => line.Id == EventIds.SendingStopped);
+        await world.StopAllAsync();
+    });
+
     /// <summary>The fixed limit is 0 here, so only the size of the snapshot lets the leader keep entries.</summary>
     [Fact]
     public Task One_is_enough_though_the_leader_takes_others_meanwhile() => Simulation.RunAsync(1, async simulation =>

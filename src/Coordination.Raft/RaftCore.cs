@@ -29,7 +29,8 @@ namespace Coordination.Raft;
 /// </para>
 /// <para>
 /// An entry may be applied before it is durable here, because a quorum without this member has it. After a crash a
-/// snapshot can then be ahead of the log. The log continues after the snapshot.
+/// snapshot can then be ahead of the log. The core can start from it, and the log continues after it. A replica starts
+/// from an older snapshot instead.
 /// </para>
 /// </summary>
 internal sealed class RaftCore

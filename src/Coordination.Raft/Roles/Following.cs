@@ -119,6 +119,10 @@ internal static class Following
     /// Whether a request has another entry in place of the last committed one. Then its leader is deposed, but this
     /// member has forgotten the later term: its snapshot was durable before that term, and it crashed in between.
     /// </summary>
+    /// <remarks>
+    /// A request that ends earlier shows no such entry, and is answered with the commit index. That leader still
+    /// commits nothing there: each of its majorities has a voter of the later term, whose vote is durable.
+    /// </remarks>
     private static bool Contradicts(AppendRequest request, RaftLog log)
     {
         long place = log.Commit - request.Previous.Index - 1;

@@ -15,6 +15,7 @@ internal static class EventIds
     public const int TooMany = 2022;
     public const int Overloaded = 2023;
     public const int FullHeap = 2024;
+    public const int Suspended = 2025;
     public const int Paused = 2030;
     public const int Reaped = 2040;
     public const int QuotaReached = 2041;

@@ -48,5 +48,12 @@ internal sealed partial class PeriodicCleanup
             LogLevel.Warning,
             "Ensemble {Ensemble} had no memory for a request: the heap is full. Clients disconnected: {Disconnected}.")]
         public static partial void FullHeap(ILogger logger, string ensemble, long disconnected);
+
+        [LoggerMessage(
+            EventIds.Suspended,
+            LogLevel.Warning,
+            "Ensemble {Ensemble} has disconnected all its clients, as this replica had no majority, was behind, or was "
+            + "paused. Times since the last such line: {Times}.")]
+        public static partial void Suspended(ILogger logger, string ensemble, long times);
     }
 }

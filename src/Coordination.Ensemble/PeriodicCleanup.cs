@@ -67,6 +67,7 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
         bool wasPaused;
         long writers;
         long withoutMemory;
+        long suspensions;
         EnsembleConnection? woken;
         lock (_state.Gate)
         {
@@ -82,6 +83,7 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
             _state.Refusals.TakeDue(_refusals);
             writers = _state.Refusals.Writers.TakeDue();
             withoutMemory = _state.Refusals.WithoutMemory.TakeDue();
+            suspensions = _state.Refusals.Suspensions.TakeDue();
             _state.Pings.Tick();
             woken = _state.TakeWoken();
         }
@@ -98,6 +100,8 @@ internal sealed partial class PeriodicCleanup : IAsyncDisposable
             Log.Overloaded(_logger, _state.Options.Name, writers);
         if (withoutMemory > 0)
             Log.FullHeap(_logger, _state.Options.Name, withoutMemory);
+        if (suspensions > 0)
+            Log.Suspended(_logger, _state.Options.Name, suspensions);
         foreach (ServedSession[] batch in _due.Chunk(CoordinationEnsemble.LargestBatch))
             Expire(batch);
     }

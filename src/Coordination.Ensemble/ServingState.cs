@@ -285,6 +285,8 @@ internal sealed class ServingState
     /// <summary>Disconnects all clients.</summary>
     public void Suspend()
     {
+        if (!IsSuspended && Connections.Count > 0)
+            Refusals.Suspensions.Add();
         if (!IsSuspended)
             Sessions.Interrupt();
         IsSuspended = true;

@@ -45,11 +45,14 @@ internal sealed record RaftConfig
     /// </summary>
     public long MostUnwrittenBytes { get; init; } = DefaultUnwrittenBytes;
 
-    /// <summary>The greatest number of unanswered messages with entries per follower. Default: 64.</summary>
+    /// <summary>
+    /// The number of unanswered messages with entries at which a follower gets further entries only once per heartbeat
+    /// that it answers. Default: 64.
+    /// </summary>
     public int MostMessagesInFlight { get; init; } = 64;
 
     /// <summary>
-    /// The payload of unanswered messages to one follower at which the leader pauses, in bytes. Default: 4 MiB.
+    /// The memory of unanswered entries to one follower at which the leader pauses, in bytes. Default: 4 MiB.
     /// </summary>
     public long MostBytesInFlight { get; init; } = 4 << 20;
 

@@ -21,6 +21,9 @@ internal sealed class Refusals(TimeProvider time)
     /// <summary>The clients that were disconnected, because the heap had no room for a request.</summary>
     public RareCount WithoutMemory { get; } = new(time);
 
+    /// <summary>How often a replica has disconnected all its clients, because it could not serve them.</summary>
+    public RareCount Suspensions { get; } = new(time);
+
     /// <summary>Counts a client that was refused at the limit of sessions.</summary>
     public void AddSession(long most) => Add(("sessions", null), most);
 

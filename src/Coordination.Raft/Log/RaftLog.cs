@@ -5,11 +5,11 @@ namespace Coordination.Raft.Log;
 /// <summary>The end of the log in memory: every entry after <see cref="Start"/>.</summary>
 internal sealed class RaftLog
 {
+    /// <summary>The approximate size of an entry in memory without its payload, in bytes.</summary>
+    public const int EntryBytes = 40;
+
     /// <summary>The size of an entry in a message without its payload, rounded up, in bytes.</summary>
     private const int EntryOverhead = 16;
-
-    /// <summary>The approximate size of an entry in memory without its payload, in bytes.</summary>
-    private const int EntryBytes = 40;
 
     private const int LeastCompacted = 768;
     private const int LeastCompactedBytes = 1 << 20;

@@ -56,8 +56,12 @@ internal sealed class PeerProgress(byte id, long next)
     /// <summary>The latest commit index that was sent to the member.</summary>
     public long ToldCommit { get; set; }
 
+    /// <summary>
+    /// Whether the window takes another message. After each answer to a heartbeat only the bytes count. A member with a
+    /// slow disk would otherwise get a few small messages per sync, and fall too far behind to serve its clients.
+    /// </summary>
     public bool HasRoom(RaftConfig config) =>
-        _inFlight.Count < config.MostMessagesInFlight && _inFlight.Bytes < config.MostBytesInFlight;
+        (MustAsk || _inFlight.Count < config.MostMessagesInFlight) && _inFlight.Bytes < config.MostBytesInFlight;
 
     /// <summary>Notes that entries up to an index were sent.</summary>
     public void Sent(long lastIndex, long bytes)

@@ -1,3 +1,4 @@
+using Coordination.Raft.Log;
 using Coordination.Raft.Messages;
 using Coordination.Raft.Roles;
 
@@ -132,7 +133,7 @@ internal static class Replicator
         long previous = peer.Next - 1;
         var position = new LogPosition(previous, state.Log.TermAt(previous));
         state.Send(peer.Id, new AppendRequest(state.Term, position, entries, state.Log.Commit));
-        long bytes = 0;
+        long bytes = (long)RaftLog.EntryBytes * entries.Length;
         foreach (Entry entry in entries.Span)
             bytes += entry.Payload.Length;
         if (!entries.IsEmpty || peer.State == ProgressState.Probe)

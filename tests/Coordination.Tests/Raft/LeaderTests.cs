@@ -118,6 +118,48 @@ public sealed class LeaderTests
         Assert.InRange(bytes, 4_000_000, 4_400_000);
     }
 
+    /// <summary>Its disk is slow. It applies entries before they are durable, and its clients wait for that.</summary>
+    [Theory, InlineData(100, 500), InlineData(100_000, 42)]
+    public void A_follower_that_answers_only_heartbeats_gets_entries_up_to_the_limit_of_bytes(int bytes, int entries)
+    {
+        CoreUnderTest core = CoreUnderTest.Leader();
+        core.Receive(3, new AppendAnswer(2, 2));
+        core.Sent.Clear();
+
+        for (int i = 1; i <= 500; i++)
+        {
+            core.Propose(new byte[bytes]);
+            core.Receive(2, new AppendAnswer(2, core.Core.LastIndex));
+            if (i % 100 == 0)
+                core.Receive(3, new HeartbeatAnswer(2, Round: 0));
+        }
+
+        AppendRequest[] sent =
+            [.. core.TakeSent<AppendRequest>().Where(one => one.To == 3).Select(one => one.Message)];
+        Assert.Equal(entries, sent.Sum(request => request.Entries.Length));
+        Assert.InRange(sent.Length, 1, 64 + 5);
+    }
+
+    /// <summary>Each has 40 bytes in memory, and the limit is 4 MiB.</summary>
+    [Fact]
+    public void Empty_entries_count_against_that_limit_too()
+    {
+        CoreUnderTest core = CoreUnderTest.Leader();
+        core.Receive(3, new AppendAnswer(2, 2));
+        core.Sent.Clear();
+        Proposal[] empty = [.. Enumerable.Repeat(new Proposal(0, EntryKind.Command, default), 1_000)];
+
+        for (int i = 0; i < 200; i++)
+        {
+            core.Step(new RaftInput.Propose(empty));
+            core.Receive(2, new AppendAnswer(2, core.Core.LastIndex));
+            core.Receive(3, new HeartbeatAnswer(2, Round: 0));
+        }
+
+        int sent = core.TakeSent<AppendRequest>().Where(one => one.To == 3).Sum(one => one.Message.Entries.Length);
+        Assert.InRange(sent, 104_000, 106_000);
+    }
+
     [Fact]
     public void The_log_of_a_cluster_without_a_quorum_does_not_grow_for_ever()
     {

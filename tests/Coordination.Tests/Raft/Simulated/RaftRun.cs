@@ -47,6 +47,7 @@ internal sealed class RaftRun
         {
             ElectionTicks = ElectionTicks,
             MostMessagesInFlight = most,
+            MostBytesInFlight = seed % 2 == 0 ? 100 * most : config.MostBytesInFlight,
             MostBytesPerMessage = bytes,
             EntriesKeptBehindSnapshot = _keptEntries,
             MostUncommittedEntries = 50,

@@ -1,5 +1,6 @@
 using System.Text;
 using Coordination.Raft;
+using Coordination.Raft.Log;
 using Coordination.Raft.Members;
 using Coordination.Raft.Messages;
 using Coordination.Tests.Raft.Simulated;
@@ -48,7 +49,13 @@ internal sealed class Story
     }
 
     private static RaftConfig Configure(RaftConfig config) =>
-        config with { EntriesKeptBehindSnapshot = 0, MostMessagesInFlight = 2, MostBytesPerMessage = 1 };
+        config with
+        {
+            EntriesKeptBehindSnapshot = 0,
+            MostMessagesInFlight = 2,
+            MostBytesInFlight = 2 * RaftLog.EntryBytes,
+            MostBytesPerMessage = 1,
+        };
 
     private IEnumerable<RaftLetter> Act(string command, string[] words)
     {

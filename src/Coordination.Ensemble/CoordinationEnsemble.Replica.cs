@@ -138,23 +138,25 @@ public sealed partial class CoordinationEnsemble
     /// </summary>
     /// <param name="silenceOf">For how long a replica has been silent.</param>
     /// <param name="proposed">The sessions with an end that waits in the log. The call updates the set.</param>
-    internal void ExpireSessionsOf(Func<byte, TimeSpan> silenceOf, HashSet<(SessionId, int Attach)> proposed) =>
+    /// <param name="added">Gets the sessions whose end this call has proposed.</param>
+    internal void ExpireSessionsOf(
+        Func<byte, TimeSpan> silenceOf, HashSet<(SessionId, int Attach)> proposed, List<SessionRecord> added) =>
         Change(state =>
     {
         if (state.IsOneOfSeveral && !state.IsProven)
             return; // Another replica may lead by now, and this command could still reach it.
-        (SessionId, int)[] over =
+        SessionRecord[] over =
         [
             .. state.Tree.Sessions.Where(session => session.Replica != state.Options.Replica
-                && silenceOf(session.Replica).TotalMilliseconds > session.TimeoutMs)
-                .Select(static session => (session.Id, session.Attach)),
+                && silenceOf(session.Replica).TotalMilliseconds > session.TimeoutMs),
         ];
-        proposed.IntersectWith(over);
-        foreach ((SessionId id, int attach) in over)
+        proposed.IntersectWith(over.Select(static session => (session.Id, session.Attach)));
+        foreach (SessionRecord session in over.Where(session => !proposed.Contains((session.Id, session.Attach))))
         {
-            if (!proposed.Contains((id, attach))
-                && state.TryPropose(ServingState.CommandOf(new ExpireSessionRequest(id, attach))))
-                proposed.Add((id, attach));
+            if (!state.TryPropose(ServingState.CommandOf(new ExpireSessionRequest(session.Id, session.Attach))))
+                continue;
+            proposed.Add((session.Id, session.Attach));
+            added.Add(session);
         }
     });
 

@@ -64,4 +64,8 @@ internal static class EventIds
     public const int RestoredBesideCluster = 5076;
     public const int PeerRolloutUnfinished = 5077;
     public const int BaseDamaged = 5078;
+    public const int ListensOnLoopback = 5079;
+    public const int SessionOfSilentReplica = 5080;
+    public const int NewDirectory = 5081;
+    public const int TicksNeedPool = 5082;
 }

@@ -27,7 +27,8 @@ public sealed class RaftReplicaOptions : EnsembleOptions
 
     /// <summary>
     /// The directory for all data of this replica; required. It is created if it does not exist. No other program may
-    /// write to it. Use a local disk, as network file systems are not reliable enough.
+    /// write to it. Use a local disk, as network file systems are not reliable enough. A relative path begins at the
+    /// working directory of the process.
     /// </summary>
     public string Directory { get; set; } = "";
 

@@ -1,5 +1,6 @@
 using Coordination.Ensemble;
 using Coordination.Internal;
+using Coordination.Tree.Sessions;
 using Microsoft.Extensions.Logging;
 
 namespace Coordination.Transports.Raft.Replicas;
@@ -18,8 +19,8 @@ namespace Coordination.Transports.Raft.Replicas;
 /// </remarks>
 /// <param name="time">The clock.</param>
 /// <param name="patience">The length of the silence after which a replica has disconnected its clients.</param>
-/// <param name="logger">See <see cref="StrandedSessions"/>.</param>
-internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience, ILogger logger)
+/// <param name="logger">Is told of the sessions that end.</param>
+internal sealed partial class SilentReplicas(TimeProvider time, TimeSpan patience, ILogger logger)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
@@ -93,7 +94,11 @@ internal sealed class SilentReplicas(TimeProvider time, TimeSpan patience, ILogg
             return;
         _looked = now;
         TimeSpan least = PlantedBugs.IsOn(PlantedBugs.ForgetsPatience) ? TimeSpan.Zero : patience;
-        ensemble.ExpireSessionsOf(replica => stillLeads() ? Count(replica, now) - least : TimeSpan.Zero, _proposed);
+        List<SessionRecord> ending = [];
+        ensemble.ExpireSessionsOf(
+            replica => stillLeads() ? Count(replica, now) - least : TimeSpan.Zero, _proposed, ending);
+        foreach (SessionRecord session in ending)
+            Log.Expires(logger, session.Id.Value, session.Replica);
     }
 
     // Until a fixed moment, because the process may be paused while it visits the sessions.

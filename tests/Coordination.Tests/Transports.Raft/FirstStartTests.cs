@@ -1,5 +1,8 @@
 using System.Net.Sockets;
+using Coordination.Tests.Ensemble;
 using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Storage;
 using Microsoft.Extensions.Options;
 
 namespace Coordination.Tests.Transports.Raft;
@@ -33,6 +36,42 @@ public sealed class FirstStartTests : IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(_directory));
     }
 
+    /// <summary>In another working directory, the same options would begin with an empty tree.</summary>
+    [Fact]
+    public async Task Only_the_first_start_names_the_whole_path_of_its_directory()
+    {
+        var told = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var log = new RecordingLogger { Told = id => _ = id == EventIds.NewDirectory && told.TrySetResult() };
+        string relative = Path.GetRelativePath(Environment.CurrentDirectory, _directory);
+        var options = new RaftReplicaOptions { Directory = relative, LoggerFactory = log };
+
+        await RaftReplica.Start(options).DisposeAsync();
+        await told.Task.WaitAsync(TestContext.Current.CancellationToken);
+        RealReplica.Announce(options, new DiskStorage(relative), log);
+
+        Assert.StartsWith(
+            $"Replica 1 starts for the first time in {_directory}",
+            Assert.Single(log.Lines, line => line.Id == EventIds.NewDirectory).Text,
+            StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData(2, true, 1), InlineData(2, false, 0), InlineData(0, true, 0)]
+    public void A_member_warns_of_a_clock_that_needs_the_thread_pool(int members, bool isOwnClock, int warnings)
+    {
+        using var log = new RecordingLogger();
+        var options = new RaftReplicaOptions { Peers = _members[..members] };
+        options.TimeProvider = isOwnClock ? new OfficeTime() : options.TimeProvider;
+
+        RealReplica.Announce(options, new DiskStorage(_directory), log);
+
+        Assert.Equal(warnings, log.Lines.Count(line => line.Id == EventIds.TicksNeedPool));
+    }
+
     private RaftReplica Start(string name, byte id) => RaftReplica.Start(
         new RaftReplicaOptions { Directory = Path.Combine(_directory, name), Replica = id, Peers = _members });
+
+    private sealed class OfficeTime : TimeProvider
+    {
+        public override TimeZoneInfo LocalTimeZone => TimeZoneInfo.Utc;
+    }
 }

@@ -67,6 +67,10 @@ public sealed class DeadReplicaTests
         await world.PassAsync(5_000);
 
         Assert.Equal((1, 0), (commands, SessionCount(world)));
+        Assert.Contains(
+            $"as its replica {dead} has served no client",
+            Assert.Single(world.LogOf(leader).Lines, line => line.Id == EventIds.SessionOfSilentReplica).Text,
+            StringComparison.Ordinal);
         await world.StopAllAsync();
     });
 

@@ -35,11 +35,7 @@ internal static class PeerAddress
     /// <exception cref="SocketException">The host name cannot be resolved.</exception>
     public static IPEndPoint Resolve(string address, long turn = 0, Func<string, IPAddress[]>? find = null)
     {
-        if (!TrySplit(address, out string host, out int port))
-            throw new SocketException((int)SocketError.HostNotFound);
-        if (IPAddress.TryParse(host, out IPAddress? ip))
-            return new IPEndPoint(ip, port);
-        IPAddress[] all = find is null ? Dns.GetHostAddresses(host) : find(host);
+        IPAddress[] all = ResolveAll(address, find, out int port);
         return new IPEndPoint(all[turn % all.Length], port);
     }
 
@@ -49,13 +45,19 @@ internal static class PeerAddress
     /// the machine listens on all its addresses.
     /// </summary>
     /// <param name="own">The address of this member, as the others know it.</param>
+    /// <param name="isProtected">
+    /// Whether members must authenticate themselves. Then a name with several addresses also means all, as the others
+    /// may reach only one of them.
+    /// </param>
     /// <param name="find">Resolves a host name; null for the system's resolver.</param>
-    public static IPEndPoint ListenAt(string own, Func<string, IPAddress[]>? find = null)
+    public static IPEndPoint ListenAt(string own, bool isProtected, Func<string, IPAddress[]>? find = null)
     {
         try
         {
-            IPEndPoint resolved = Resolve(own, find: find);
-            return IsNameOfMachine(own, resolved) ? new IPEndPoint(All, resolved.Port) : resolved;
+            IPAddress[] all = [.. ResolveAll(own, find, out int port).Distinct()];
+            var first = new IPEndPoint(all[0], port);
+            bool isAmbiguous = isProtected && all.Length > 1 && !all.All(IPAddress.IsLoopback);
+            return isAmbiguous || IsNameOfMachine(own, first) ? new IPEndPoint(All, port) : first;
         }
         catch (SocketException) when (TrySplit(own, out _, out int port))
         {
@@ -75,6 +77,13 @@ internal static class PeerAddress
         : new Socket(SocketType.Stream, ProtocolType.Tcp);
 
     private const int MostHostCharacters = 255; // The limit of the DNS.
+
+    private static IPAddress[] ResolveAll(string address, Func<string, IPAddress[]>? find, out int port)
+    {
+        if (!TrySplit(address, out string host, out port))
+            throw new SocketException((int)SocketError.HostNotFound);
+        return IPAddress.TryParse(host, out IPAddress? ip) ? [ip] : (find ?? Dns.GetHostAddresses)(host);
+    }
 
     private static bool IsIPv6(string host) =>
         IPAddress.TryParse(host, out IPAddress? ip) && ip.AddressFamily == AddressFamily.InterNetworkV6;

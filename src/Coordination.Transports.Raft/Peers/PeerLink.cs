@@ -169,6 +169,7 @@ internal sealed class PeerLink(
         if (IsOver)
             return false;
         _dialled = endPoint.ToString();
+        links.Dialling?.Invoke(peer, endPoint);
         socket.NoDelay = true;
         PeerDialling.Connect(socket, endPoint, links.Patience);
         socket.SendTimeout = socket.ReceiveTimeout = (int)links.Patience.TotalMilliseconds;

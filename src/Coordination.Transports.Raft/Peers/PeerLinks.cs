@@ -40,6 +40,9 @@ internal sealed record PeerLinks(
     /// </summary>
     public Func<ReplicaIdentity, bool> IsStranger { get; init; } = static _ => false;
 
+    /// <summary>Called with the number of a replica and its resolved address, before it is dialled.</summary>
+    public Action<byte, IPEndPoint>? Dialling { get; init; }
+
     /// <summary>Called with a replica without a cluster, and the address at which a link has reached it.</summary>
     public Action<ReplicaIdentity, string>? Reached { get; init; }
 

@@ -46,9 +46,16 @@ internal static partial class PeerLog
     [LoggerMessage(
         EventIds.ListensEverywhere,
         LogLevel.Information,
-        "Replica {Self} listens on all addresses, because {Address} means {Resolved}, which this machine does not "
-        + "have.")]
-    public static partial void ListensEverywhere(ILogger logger, byte self, string address, IPAddress resolved);
+        "Replica {Self} listens on all addresses, because {Address} {Reason}.")]
+    public static partial void ListensEverywhere(ILogger logger, byte self, string address, string reason);
+
+    [LoggerMessage(
+        EventIds.ListensOnLoopback,
+        LogLevel.Warning,
+        "Replica {Self} listens only at {Resolved}, because {Address} means that on this machine. Other machines "
+        + "cannot connect to it, and replica {Peer} is at {PeerAddress}. Correct the hosts file, or use IP addresses.")]
+    public static partial void ListensOnLoopback(
+        ILogger logger, byte self, IPAddress resolved, string address, byte peer, IPEndPoint peerAddress);
 
     [LoggerMessage(
         EventIds.SlowMessage,

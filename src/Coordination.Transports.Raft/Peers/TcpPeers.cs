@@ -79,6 +79,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
             FindAddress = options.FindAddress,
             Discovered = id => _found.GetValueOrDefault(id),
             IsStranger = replica => _routes.GetValueOrDefault(replica.ReplicaId)?.LeadsTo(replica) == false,
+            Dialling = new LoopbackName(_self, address, own.Address, logger).OnDialling,
             Reached = OnReached,
         };
         if (Patience is { } patience)
@@ -315,7 +316,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
     private IPEndPoint OwnAddress(PeerSecurity security, string own)
     {
         if (MayLeaveLoopback(security))
-            return PeerAddress.ListenAt(own, FindOwnHost);
+            return PeerAddress.ListenAt(own, isProtected: !security.IsNone, FindOwnHost);
         IPEndPoint address = PeerAddress.Resolve(own, find: FindOwnHost);
 
         // Before its rollout, such a member listened on all addresses. On loopback it would be cut off without a word.
@@ -346,8 +347,12 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         IPEndPoint at = isStale ? new IPEndPoint(PeerAddress.All, address.Port) : address;
         var listener = new PeerListener(_self, at, links, _scheduler);
         bool isLocal = IPAddress.IsLoopback(at.Address);
-        if (isStale)
-            PeerLog.ListensEverywhere(logger, _self, own, address.Address);
+        if (at.Address.Equals(PeerAddress.All) && PeerAddress.HasName(own))
+        {
+            PeerLog.ListensEverywhere(logger, _self, own, isStale
+                ? $"means {address.Address}, which this machine does not have"
+                : "is not known here, has several addresses, or means 127.0.1.1");
+        }
 
         // Only programs of this machine reach a loopback address, and most clusters begin there.
         if (links.Security.IsNone)

@@ -10,13 +10,25 @@ public sealed class PeerAddressTests
     [Theory]
     [InlineData("orders-1:7101", "127.0.1.1", null)]
     [InlineData("orders-1:7101", "10.0.0.1", "10.0.0.1:7101")]
+    [InlineData("orders-1:7101", "10.0.0.1 10.0.0.1", "10.0.0.1:7101")]
+    [InlineData("orders-1:7101", "10.0.0.1 10.1.0.1", null)]
+    [InlineData("orders-1:7101", "::1 10.0.0.1", null)]
+    [InlineData("orders-1:7101", "fe80::1 10.0.0.1", null)]
     [InlineData("localhost:7101", "127.0.0.1", "127.0.0.1:7101")]
+    [InlineData("localhost:7101", "::1 127.0.0.1", "[::1]:7101")]
     [InlineData("127.0.1.1:7101", "", "127.0.1.1:7101")]
     [InlineData("[::1]:7101", "", "[::1]:7101")]
     public void A_member_listens_where_the_others_look_for_it(string own, string resolved, string? expected) =>
         Assert.Equal(
             expected is null ? new IPEndPoint(PeerAddress.All, 7101) : IPEndPoint.Parse(expected),
-            PeerAddress.ListenAt(own, _ => [IPAddress.Parse(resolved)]));
+            PeerAddress.ListenAt(own, isProtected: true, _ => [.. resolved.Split(' ').Select(IPAddress.Parse)]));
+
+    /// <summary>A further interface of the machine may be a public one.</summary>
+    [Fact]
+    public void Without_protection_it_listens_only_at_the_first_of_several_addresses() => Assert.Equal(
+        IPEndPoint.Parse("10.0.0.1:7101"),
+        PeerAddress.ListenAt(
+            "orders-1:7101", isProtected: false, _ => [IPAddress.Parse("10.0.0.1"), IPAddress.Parse("fd00::1")]));
 
     [Theory]
     [InlineData("10.0.0.1:2888:3888", false), InlineData("http://a:7101", false), InlineData(" 10.0.0.1:7101", false)]
@@ -35,5 +47,6 @@ public sealed class PeerAddressTests
     [Fact]
     public void A_member_whose_name_nobody_knows_yet_listens_all_the_same() => Assert.Equal(
         new IPEndPoint(PeerAddress.All, 7101),
-        PeerAddress.ListenAt("orders-0.orders:7101", _ => throw new SocketException((int)SocketError.HostNotFound)));
+        PeerAddress.ListenAt(
+            "orders-0.orders:7101", isProtected: true, _ => throw new SocketException((int)SocketError.HostNotFound)));
 }

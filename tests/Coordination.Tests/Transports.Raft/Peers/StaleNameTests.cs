@@ -40,7 +40,7 @@ public sealed class StaleNameTests : IDisposable
     {
         await using TcpPeers peers = Start(Name, new RaftReplicaOptions { PeerSecret = "secret" }, means: "127.0.1.1");
 
-        Assert.Empty(_log.Lines);
+        Assert.EndsWith("or means 127.0.1.1.", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
     }
 
     [Fact]

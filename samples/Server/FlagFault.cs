@@ -107,5 +107,9 @@ internal static class FlagFault
             .ReplaceLineEndings(" ");
     }
 
+    /// <summary>Names flags in a message of the library about files.</summary>
+    public static string OfFiles(string message) =>
+        message.Replace("with acceptLoss", "with --accept-import-loss", StringComparison.Ordinal);
+
     private static string Unknown(string flag) => $"{flag} is unknown; --help lists all flags.";
 }

@@ -25,6 +25,7 @@ internal static class Help
           --restore FILE                     fills an empty --data from a backup; on each replica the same
           --import DIR                       fills an empty --data from a ZooKeeper's dataDir, which must not run
           --import-log DIR                   its dataLogDir, if it has one
+          --accept-import-loss               imports the rest if transactions or ACLs are missing, and warns of them
           --salvage DIR                      fills an empty --data from what is left of a cluster; once per replica
           --address A                        address to bind                                          (127.0.0.1)
           --tick-ms N                        ZooKeeper's tick, or with --peers the heartbeat          (1000, or 50)

@@ -83,7 +83,7 @@ catch (OptionsValidationException error)
 catch (Exception error) when (error is IOException or UnauthorizedAccessException)
 {
     // The directory is in use, is damaged, or belongs to another replica; or its source cannot be read.
-    Console.Error.WriteLine(error.Message);
+    Console.Error.WriteLine(FlagFault.OfFiles(error.Message));
     return 1;
 }
 catch (SocketException error)

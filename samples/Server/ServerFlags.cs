@@ -130,6 +130,8 @@ internal sealed class ServerFlags
     {
         if (Stored.Backup is { } backup && !Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(backup))))
             logger.LogWarning("The folder of --backup {Path} is missing. Backups fail until you create it.", backup);
+        if (Durable is { AcceptedPeerSecret: "" })
+            logger.LogWarning("--accepted-peer-secret-file names an empty file, so no second secret is accepted.");
         if (Ensemble.SuperDigest is { } super && !IsSha1(super[(super.LastIndexOf(':') + 1)..]))
             logger.LogWarning("--super-digest matches no password. It needs the Base64 of the SHA-1 of USER:PASSWORD.");
         if (Ensemble.RequiredAuthSchemes.Count > 0 && !_hasNamedSchemes)
@@ -182,6 +184,8 @@ internal sealed class ServerFlags
                 return Durable is not { } member || Is(member.AllowReconfiguration = true);
             case "--auto-join":
                 return Durable is not { } joining || Is(joining.AutoJoin = true);
+            case "--accept-import-loss":
+                return Is(Stored.AcceptsImportLoss = true);
             case "--require-auth":
                 return Ensemble.RequiredAuthSchemes.Count > 0 || Is(Ensemble.RequiredAuthSchemes = Proofs);
             case "--enforce-quota":
@@ -287,6 +291,8 @@ internal sealed class ServerFlags
             return "--restore, --import and --salvage exclude each other.";
         if (Stored is { ImportedLog: not null, Imported: null })
             return "--import-log is of no use without --import.";
+        if (Stored is { AcceptsImportLoss: true, Imported: null })
+            return "--accept-import-loss is of no use without --import.";
         int tickMs = _tickMs ?? UsualTickMs;
         if (Durable is { Peers.Count: > 0 } replica)
         {

@@ -18,6 +18,9 @@ internal sealed class StoredData
     /// <summary>Its <c>dataLogDir</c>, if it has one.</summary>
     public string? ImportedLog { get; set; }
 
+    /// <summary>Whether the import goes on if ZooKeeper's files lack data.</summary>
+    public bool AcceptsImportLoss { get; set; }
+
     /// <summary>The directories of stopped replicas to salvage.</summary>
     public IReadOnlyList<string> Salvaged { get; set; } = [];
 
@@ -47,7 +50,7 @@ internal sealed class StoredData
         else if (Imported is not null)
         {
             logger.LogInformation("Importing {Source} into {Directory}.", Imported, directory);
-            zxid = RaftReplica.ImportZooKeeper(directory, Imported, ImportedLog, logger);
+            zxid = RaftReplica.ImportZooKeeper(directory, Imported, ImportedLog, logger, AcceptsImportLoss);
         }
         else
         {

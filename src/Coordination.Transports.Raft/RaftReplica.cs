@@ -88,7 +88,8 @@ public sealed class RaftReplica : IAsyncDisposable
     /// </exception>
     /// <exception cref="System.Net.Sockets.SocketException">
     /// This replica's address in <see cref="RaftReplicaOptions.Peers"/> is in use, or is not an address of this
-    /// machine. If a host name means another machine, a replica that may leave loopback listens on all addresses.
+    /// machine. If a host name means another machine, a replica that may leave loopback listens on all addresses. With
+    /// a secret or TLS, it also does that if its name has several addresses.
     /// </exception>
     /// <example><code>
     /// await using RaftReplica replica = RaftReplica.Start(new RaftReplicaOptions
@@ -167,24 +168,26 @@ public sealed class RaftReplica : IAsyncDisposable
     /// ZooKeeper's <c>dataLogDir</c>, if it has one. To import a snapshot without transaction logs, pass
     /// <paramref name="dataDirectory"/> again.
     /// </param>
-    /// <param name="logger">
-    /// Gets a warning for everything that was left out. Passing one accepts the loss of data: read its warnings.
-    /// </param>
+    /// <param name="logger">Gets a warning for everything that was left out.</param>
+    /// <param name="acceptLoss">Whether the import goes on if data is missing. Each loss is then a warning.</param>
     /// <returns>The zxid of the last transaction.</returns>
     /// <exception cref="IOException">
     /// The directory is not empty, there is no transaction log, or the files are so damaged that ZooKeeper would not
-    /// start from them. The message names the file and the offset. Without a logger, the import is also refused if
-    /// transactions or ACLs are missing, or if a log may be cut off. You can repeat it in the same directory.
+    /// start from them. The message names the file and the offset. Without <paramref name="acceptLoss"/>, the import
+    /// is also refused if transactions or ACLs are missing, or if a log may be cut off. You can repeat it in the same
+    /// directory.
     /// </exception>
     public static Zxid ImportZooKeeper(
-        string directory, string dataDirectory, string? logDirectory = null, ILogger? logger = null)
+        string directory, string dataDirectory, string? logDirectory = null, ILogger? logger = null,
+        bool acceptLoss = false)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(directory);
         ArgumentException.ThrowIfNullOrWhiteSpace(dataDirectory);
         var storage = new DiskStorage(directory);
         using IDisposable held = FoundingTree.Claim(storage);
         using SnapshotFileWriter founding = FoundingTree.Begin(storage);
-        ZnodeTree tree = new ZooKeeperImport(logger).Read(dataDirectory, logDirectory);
+        ZnodeTree tree = new ZooKeeperImport(logger ?? NullLogger.Instance, acceptLoss)
+            .Read(dataDirectory, logDirectory);
         FoundingTree.Write(founding, tree);
         return tree.LastZxid;
     }

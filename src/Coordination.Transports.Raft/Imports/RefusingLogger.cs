@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Coordination.Transports.Raft.Imports;
 
-/// <summary>Gets the warnings about lost data if an import has no logger. The first one ends the import.</summary>
+/// <summary>Gets the warnings about lost data if an import accepts none. The first one ends the import.</summary>
 internal sealed class RefusingLogger : ILogger
 {
     public IDisposable? BeginScope<TState>(TState state)
@@ -15,5 +15,5 @@ internal sealed class RefusingLogger : ILogger
         LogLevel logLevel, EventId eventId, TState state, Exception? exception,
         Func<TState, Exception?, string> formatter) =>
         throw new StorageException(StorageFault.Damaged,
-            $"{formatter(state, exception)} Nothing was imported. To accept the loss, pass a logger to the import.");
+            $"{formatter(state, exception)} Nothing was imported. To get the rest, import again with acceptLoss.");
 }

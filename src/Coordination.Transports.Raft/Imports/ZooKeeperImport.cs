@@ -2,7 +2,6 @@ using System.Globalization;
 using Coordination.Transports.Raft.Storage;
 using Coordination.Tree;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Coordination.Transports.Raft.Imports;
 
@@ -10,8 +9,9 @@ namespace Coordination.Transports.Raft.Imports;
 /// Reads ZooKeeper's files as ZooKeeper does when it starts (<c>FileTxnSnapLog.restore</c>): the newest complete
 /// snapshot, then all transactions after it.
 /// </summary>
-/// <param name="logger">Gets the warnings. If it is null, a warning about lost data is thrown instead.</param>
-internal sealed partial class ZooKeeperImport(ILogger? logger)
+/// <param name="logger">Gets the warnings.</param>
+/// <param name="acceptsLoss">If it is false, a warning about lost data is thrown instead.</param>
+internal sealed partial class ZooKeeperImport(ILogger logger, bool acceptsLoss)
 {
     /// <summary>The directory in which ZooKeeper keeps its snapshots and logs.</summary>
     public const string VersionDirectory = "version-2";
@@ -20,8 +20,8 @@ internal sealed partial class ZooKeeperImport(ILogger? logger)
     private const string LogPrefix = "log.";
     private const int EpochBits = 32;
 
-    private readonly ILogger _losses = logger ?? new RefusingLogger();
-    private readonly ILogger _notes = logger ?? NullLogger.Instance;
+    private readonly ILogger _losses = acceptsLoss ? logger : new RefusingLogger();
+    private readonly ILogger _notes = logger;
     private readonly List<string> _unknown = []; // The files that are left out for their names.
     private readonly List<long> _shown = []; // The zxids that the snapshots show. The logs must reach each.
     private long _zxid;
@@ -29,7 +29,7 @@ internal sealed partial class ZooKeeperImport(ILogger? logger)
 
     /// <exception cref="StorageException">
     /// ZooKeeper would not start from these files, or there is no transaction log. A missing log is accepted only if
-    /// both arguments name the same directory. Or data would be lost, and there is no logger.
+    /// both arguments name the same directory. Or data would be lost, and that is not accepted.
     /// </exception>
     public ZnodeTree Read(string dataDirectory, string? logDirectory)
     {

@@ -2,7 +2,6 @@ using Coordination.Interop.Tests.ZooKeeper;
 using Coordination.Tests.Tree.Reference.Scripts;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Tcp.Client;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Coordination.Interop.Tests.Imports;
 
@@ -44,7 +43,7 @@ public sealed class ZooKeeperImportTests : IDisposable
         Cut(FilesOf(server, "snapshot.")[^1], missing: 1);
         Cut(FilesOf(server, "log.")[^1], missing: 1);
 
-        RaftReplica.ImportZooKeeper(_directory, server.DataDirectory, logger: NullLogger.Instance);
+        RaftReplica.ImportZooKeeper(_directory, server.DataDirectory, acceptLoss: true);
         await server.StartAgainAsync();
         IReadOnlyList<string> expected = await StoredZnodes.ReadAsync(TransportOf(server));
 

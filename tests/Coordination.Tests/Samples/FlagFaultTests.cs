@@ -45,6 +45,7 @@ public sealed class FlagFaultTests
     [InlineData("--require-auth-by sasl,ip", "--require-auth-by is 'sasl,ip'")]
     [InlineData("--data --auto-join", "--data has no value")]
     [InlineData("--data d --backup --reconfig", "--backup has no value")]
+    [InlineData("--data d --accept-import-loss", "--accept-import-loss is of no use without --import.")]
     public void The_ensemble_and_the_server_name_the_flag(string arguments, string expected)
     {
         ServerFlags.Parse(arguments.Split(' '), out string? fault);
@@ -116,6 +117,20 @@ public sealed class FlagFaultTests
         using var log = new RecordingLogger();
 
         ServerFlags.Parse(["--data", "d", flag, value], out string? fault).WarnOfLateFailures(log);
+
+        Assert.Equal((null, warnings), (fault, log.Lines.Count));
+    }
+
+    [Theory, InlineData("\n", 1), InlineData("next\n", 0)]
+    public void An_empty_second_secret_gets_a_warning_at_the_start(string secret, int warnings)
+    {
+        using var log = new RecordingLogger();
+        string file = Path.GetTempFileName();
+        File.WriteAllText(file, secret);
+
+        ServerFlags flags = ServerFlags.Parse(["--data", "d", "--accepted-peer-secret-file", file], out string? fault);
+        File.Delete(file);
+        flags.WarnOfLateFailures(log);
 
         Assert.Equal((null, warnings), (fault, log.Lines.Count));
     }

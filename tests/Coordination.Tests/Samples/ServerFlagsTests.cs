@@ -346,8 +346,8 @@ public sealed class ServerFlagsTests
         // These have none.
         Assert.Equal(
             [
-                "--reconfig", "--auto-join", "--require-auth", "--enforce-quota", "--read-only", "--allow-snapshot",
-                "--help",
+                "--reconfig", "--auto-join", "--accept-import-loss", "--require-auth", "--enforce-quota", "--read-only",
+                "--allow-snapshot", "--help",
             ],
             unknown);
     }

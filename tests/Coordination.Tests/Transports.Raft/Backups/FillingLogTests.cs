@@ -48,6 +48,25 @@ public sealed class FillingLogTests : IDisposable
     }
 
     [Fact]
+    public async Task An_import_that_lacks_transactions_is_refused_until_its_flag_accepts_that()
+    {
+        using var files = new ZooKeeperFiles();
+        files.WriteSnapshot();
+        files.Create(0x65, "/a");
+        files.Create(0x67, "/c");
+        string[] flags = ["--data", Data, "--import", files.Folder];
+
+        IOException refused = await Assert.ThrowsAnyAsync<IOException>(() => FillAsync(flags));
+        await FillAsync([.. flags, "--accept-import-loss"]);
+
+        Assert.EndsWith("with --accept-import-loss.", FlagFault.OfFiles(refused.Message), StringComparison.Ordinal);
+        Assert.Single(_log.Lines, static line => line.Id == EventIds.ImportMissesTransactions);
+        Assert.Equal($"Filled {Data}. The last zxid is 0x67.", Lines.Last());
+
+        Task FillAsync(string[] arguments) => ServerFlags.Parse(arguments, out _).Stored.FillAsync(Data, _log);
+    }
+
+    [Fact]
     public async Task A_salvage_names_its_survivors_and_the_last_zxid()
     {
         Zxid saved = await SaveAsync();

@@ -37,7 +37,7 @@ public sealed class MissingTransactionsTests : IDisposable
     {
         _files.WriteLog();
 
-        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+        ImportWithLoss();
 
         Assert.Contains("dataLogDir", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
     }
@@ -52,7 +52,7 @@ public sealed class MissingTransactionsTests : IDisposable
         for (int length = whole.Length; length >= 0; length--)
         {
             File.WriteAllBytes(_files.LogPath, whole[..length]);
-            new ZooKeeperImport(_log).Read(_files.Folder, logDirectory: null);
+            new ZooKeeperImport(_log, acceptsLoss: true).Read(_files.Folder, logDirectory: null);
 
             Assert.Equal(whole.Length - length, _log.Lines.Count(line => line.Id == EventIds.ImportLogCutOff));
         }
@@ -70,7 +70,7 @@ public sealed class MissingTransactionsTests : IDisposable
         string incomplete = Path.Combine(_files.Folder, "snapshot.65");
         File.WriteAllBytes(incomplete, "ZKSN"u8);
 
-        Zxid imported = RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+        Zxid imported = ImportWithLoss();
 
         Assert.Equal(0x65, imported.Value);
         Assert.StartsWith($"The snapshot {incomplete} is not complete.", TextOf(EventIds.ImportLeftSnapshotOut));
@@ -99,7 +99,8 @@ public sealed class MissingTransactionsTests : IDisposable
         {
             using var log = new RecordingLogger();
             File.WriteAllBytes(_files.LogPath, damaged);
-            Exception? refused = Record.Exception(() => new ZooKeeperImport(log).Read(_files.Folder, null));
+            Exception? refused =
+                Record.Exception(() => new ZooKeeperImport(log, acceptsLoss: true).Read(_files.Folder, null));
             string text = refused?.Message ?? log.Lines.First().Text;
 
             Assert.Matches($"is damaged.* at offset {first}", text);
@@ -129,7 +130,7 @@ public sealed class MissingTransactionsTests : IDisposable
         File.Copy(_files.LogPath, Path.Combine(_files.Folder, name));
         _files.Create(0x66, "/b");
 
-        Zxid imported = RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+        Zxid imported = ImportWithLoss();
 
         Assert.Equal(0x66, imported.Value);
         Assert.Contains($"{name} is left out", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
@@ -141,7 +142,7 @@ public sealed class MissingTransactionsTests : IDisposable
         _files.Create(0x65, "/a");
         File.WriteAllBytes(Path.Combine(_files.Folder, $"snapshot.{zxid:x}"), "ZKSN"u8);
 
-        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+        ImportWithLoss();
 
         Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportLogsEndEarly));
     }
@@ -153,7 +154,7 @@ public sealed class MissingTransactionsTests : IDisposable
         _files.WriteSnapshot();
         _files.Create(0x65, "/a");
 
-        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+        ImportWithLoss();
 
         Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportLogsEndEarly));
     }
@@ -167,7 +168,7 @@ public sealed class MissingTransactionsTests : IDisposable
         later.Create(next, "/b");
         File.Copy(later.LogPath, Path.Combine(_files.Folder, $"log.{next:x}"));
 
-        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+        ImportWithLoss();
 
         Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportLogCutOff));
     }
@@ -181,7 +182,7 @@ public sealed class MissingTransactionsTests : IDisposable
     {
         _files.Create(next, "/a");
 
-        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+        ImportWithLoss();
 
         Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportMissesTransactions));
     }
@@ -200,7 +201,7 @@ public sealed class MissingTransactionsTests : IDisposable
         File.WriteAllBytes(Path.Combine(_files.Folder, $"snapshot.{zxid:x}"), "ZKSN"u8);
         File.WriteAllBytes(Path.Combine(_files.Folder, "snapshot.200000001"), "ZKSN"u8);
 
-        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+        ImportWithLoss();
 
         Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportMissesTransactions));
     }
@@ -213,7 +214,7 @@ public sealed class MissingTransactionsTests : IDisposable
         _files.Create(0x65, "/a");
         _files.Create(0x2_0000_0001, "/b");
 
-        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+        ImportWithLoss();
 
         Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportMissesTransactions));
     }
@@ -227,7 +228,7 @@ public sealed class MissingTransactionsTests : IDisposable
         _files.WriteSnapshot(0x5000);
         _files.Create(0x2_0000_0001, "/b");
 
-        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+        ImportWithLoss();
 
         Assert.Empty(_log.Lines);
     }
@@ -239,7 +240,7 @@ public sealed class MissingTransactionsTests : IDisposable
         _files.Znodes.Add(new("/a", Pzxid: 0x65));
         _files.WriteSnapshot(0x2_0000_0000);
 
-        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+        ImportWithLoss();
 
         Assert.Empty(_log.Lines);
     }
@@ -251,22 +252,23 @@ public sealed class MissingTransactionsTests : IDisposable
     [InlineData("cut", "may have been copied in part")]
     [InlineData("acl", "has lost the ACLs")]
     [InlineData("packed log", "log.68.gz is left out")]
-    public void A_loss_is_refused_without_a_logger_and_accepted_with_one(string loss, string text)
+    public void A_loss_is_refused_unless_it_is_accepted(string loss, string text)
     {
         Lose(loss);
 
-        IOException refused = Assert.ThrowsAny<IOException>(() => RaftReplica.ImportZooKeeper(_replica, _files.Folder));
+        IOException refused =
+            Assert.ThrowsAny<IOException>(() => RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log));
         string[] left = Directory.GetFiles(_replica, "founding*");
-        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log);
+        ImportWithLoss();
 
         Assert.Contains(text, refused.Message, StringComparison.Ordinal);
-        Assert.EndsWith("To accept the loss, pass a logger to the import.", refused.Message, StringComparison.Ordinal);
+        Assert.EndsWith("To get the rest, import again with acceptLoss.", refused.Message, StringComparison.Ordinal);
         Assert.Empty(left);
         Assert.Contains(text, Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void What_is_left_out_without_a_loss_needs_no_logger()
+    public void What_is_left_out_without_a_loss_is_only_warned_of()
     {
         _files.Znodes.Add(new("/ownerless", Owner: 7));
         _files.WriteSnapshot();
@@ -278,8 +280,17 @@ public sealed class MissingTransactionsTests : IDisposable
         File.WriteAllBytes(_files.LogPath + ".bak", log);
         File.WriteAllBytes(Path.Combine(_files.Folder, "snapshot.65"), "ZKSN"u8);
 
-        Assert.Equal(0x65, RaftReplica.ImportZooKeeper(_replica, _files.Folder).Value);
+        Assert.Equal(0x65, RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log).Value);
+        Assert.Equal(
+            [
+                EventIds.ImportLeftSnapshotOut, EventIds.ImportLeftTransactionOut, EventIds.ImportLeftFileOut,
+                EventIds.ImportLeftEphemeralsOut,
+            ],
+            _log.Lines.Select(line => line.Id));
     }
+
+    private Zxid ImportWithLoss() =>
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, logger: _log, acceptLoss: true);
 
     private void Lose(string loss)
     {

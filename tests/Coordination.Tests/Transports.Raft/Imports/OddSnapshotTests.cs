@@ -91,7 +91,7 @@ public sealed class OddSnapshotTests : IDisposable
     private RaftReplica Import()
     {
         _files.WriteSnapshot();
-        RaftReplica.ImportZooKeeper(_replica, _files.Folder, _files.Folder, _log);
+        RaftReplica.ImportZooKeeper(_replica, _files.Folder, _files.Folder, _log, acceptLoss: true);
         return RaftReplica.Start(new RaftReplicaOptions { Directory = _replica });
     }
 }

@@ -33,7 +33,10 @@ internal static class NamedPeers
         if (named.AsSpan().SequenceEqual(known))
             return null;
         string others = string.Join(", ", known);
-        if (!isAlone && !options.FixedPeers)
+
+        // A new member that is still catching up knows only the members from before its time.
+        bool isMember = members.Has(options.Replica, directory.Identity.Incarnation);
+        if (!isAlone && !(options.FixedPeers && isMember))
             return (string.Join(", ", named), others);
         string wrong = isAlone ? "no Peers" : $"the replicas {string.Join(", ", named)}";
         throw new StorageException(StorageFault.Foreign,

@@ -1,4 +1,6 @@
+using Coordination.Raft.Messages;
 using Coordination.Testing;
+using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Storage;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -30,6 +32,35 @@ public sealed class FixedPeersTests
         await using (CoordinationClient after = await world.ConnectAsync("after", 3))
             await after.CreateAsync("/kept/more");
         Assert.Equal([1, 2, 3], world.VotersOf(3));
+        await world.StopAllAsync();
+    });
+
+    /// <summary>It gets only a snapshot from the time in which the cluster had two members.</summary>
+    [Fact]
+    public Task A_replacement_with_fixed_peers_can_restart_before_it_has_caught_up() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await world.StopAsync(3, isLost: true);
+        await world.RemoveAsync(3, over: 1);
+        await world.WriteAsync(100);
+        world.Network.Changes = static (to, message) =>
+            to == 3 && message is PeerMessage.Core { Message: AppendRequest append }
+                ? new PeerMessage.Core(append with { Entries = default })
+                : message;
+        world.FixedPeers = true;
+        world.Start(3, 1, 2, 3);
+        Task added = world.AddAsync(3);
+        await world.PassAsync(3_000);
+        Assert.Equal([1, 2], world.VotersOf(3));
+        Assert.True(world.HasGotSnapshot(3));
+
+        world.Network.Changes = static (_, message) => message;
+        await RestartAsync(world, 3);
+        await added;
+
+        Assert.Equal([1, 2, 3], world.VotersOf(world.Leader));
         await world.StopAllAsync();
     });
 

@@ -172,8 +172,8 @@ internal sealed partial class RunningReplica : IAsyncDisposable
 
         if (recovered is { Last.Index: > 0 })
         {
-            FoundingTree.Forget(_directory.Storage);
             MakeParts(recovered, newest);
+            FoundingTree.Forget(_directory.Storage); // Only now: the first snapshot may have been damaged.
         }
         else
         {

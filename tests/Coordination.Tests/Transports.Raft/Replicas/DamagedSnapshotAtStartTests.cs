@@ -1,5 +1,6 @@
 using Coordination.Testing;
 using Coordination.Transports.Raft.Replicas;
+using Coordination.Transports.Raft.Storage;
 using Coordination.Work;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -29,6 +30,22 @@ public sealed class DamagedSnapshotAtStartTests
             Assert.Equal(digest, replica.Ensemble.Digest);
             Assert.Contains(damaged.Log.Lines, line => line.Text.Contains(name, StringComparison.Ordinal));
         }
+    });
+
+    /// <summary>A crash has left the restored tree beside the snapshot that was made of it.</summary>
+    [Fact]
+    public Task A_refused_start_keeps_the_tree_that_the_cluster_began_with() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new ReplicaUnderTest(simulation);
+        await FillAsync(simulation, world);
+        world.Disk.Create("founding").Dispose();
+        foreach (string name in world.Disk.SnapshotNames())
+            world.Disk.Files[name].Bytes[^1] ^= 1;
+
+        Assert.Equal(StorageFault.Damaged, Assert.Throws<StorageException>(() => world.Start()).Fault);
+
+        Assert.Contains("founding", world.Disk.Files.Keys);
     });
 
     private static async Task<UInt128> FillAsync(Simulation simulation, ReplicaUnderTest world)

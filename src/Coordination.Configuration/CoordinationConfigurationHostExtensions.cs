@@ -59,7 +59,8 @@ public static class CoordinationConfigurationHostExtensions
         var options = new CoordinationConfigurationOptions();
         configure?.Invoke(options);
 
-        ICoordinationClient client = EarlyClient.Of(builder.Services, options.ClientKey);
+        ICoordinationClient client =
+            await EarlyClient.OfAsync(builder.Services, options.ClientKey).ConfigureAwait(false);
         var early = new LateLogger();
         ConfigSubscription<IDictionary<string, string?>> subscription = await CoordinationConfigurationExtensions
             .AddAsync(builder.Configuration, path, client, options, early, cancellationToken).ConfigureAwait(false);

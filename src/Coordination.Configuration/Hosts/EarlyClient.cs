@@ -13,7 +13,7 @@ internal sealed class EarlyClient(ServiceProvider container, object? key) : IAsy
     public ICoordinationClient Client { get; } = container.GetRequiredKeyedService<ICoordinationClient>(key);
 
     /// <exception cref="InvalidOperationException">The host has no client with this key.</exception>
-    public static ICoordinationClient Of(IServiceCollection services, object? key)
+    public static async ValueTask<ICoordinationClient> OfAsync(IServiceCollection services, object? key)
     {
         Made? made = services.Where(static one => !one.IsKeyedService).Select(static one => one.ImplementationInstance)
             .OfType<Made>().FirstOrDefault(one => Equals(one.Key, key));
@@ -26,7 +26,7 @@ internal sealed class EarlyClient(ServiceProvider container, object? key) : IAsy
         }
 
         ServiceProvider container = services.BuildServiceProvider();
-        var early = new EarlyClient(container, key);
+        EarlyClient early = await CreateAsync(container, key).ConfigureAwait(false);
         // The host does not dispose instances. So the separate container ends the ensemble, after the client.
         foreach (EnsembleService ensemble in container.GetServices<EnsembleService>())
         {
@@ -45,6 +45,19 @@ internal sealed class EarlyClient(ServiceProvider container, object? key) : IAsy
     }
 
     public ValueTask DisposeAsync() => container.DisposeAsync();
+
+    private static async ValueTask<EarlyClient> CreateAsync(ServiceProvider container, object? key)
+    {
+        try
+        {
+            return new EarlyClient(container, key);
+        }
+        catch
+        {
+            await container.DisposeAsync().ConfigureAwait(false); // It may have a replica, which locks its directory.
+            throw;
+        }
+    }
 
     // A host that never starts asks for no client, and would not dispose it. So building the host asks for it.
     private static void ResolveWithHost(IServiceCollection services, object? key)

@@ -70,6 +70,20 @@ public sealed class OwnEnsembleTests : IDisposable
         await host.StopAsync(Stop);
     }
 
+    [Fact]
+    public async Task A_client_that_cannot_be_created_leaves_no_replica_running()
+    {
+        HostApplicationBuilder builder = Hosts.Builder();
+        builder.AddCoordination(c => c.UseRaft(options => options.Directory = _directory));
+        builder.Services.Configure<CoordinationClientOptions>(options => options.SessionTimeout = TimeSpan.Zero);
+
+        await Assert.ThrowsAsync<OptionsValidationException>(
+            async () => await builder.AddCoordinationConfigurationAsync("/a.yml", cancellationToken: Stop));
+
+        Assert.True(File.Exists(Path.Combine(_directory, "replica")));
+        await RaftReplica.Start(new RaftReplicaOptions { Directory = _directory }).DisposeAsync();
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

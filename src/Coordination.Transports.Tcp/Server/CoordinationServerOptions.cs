@@ -69,8 +69,8 @@ public sealed class CoordinationServerOptions
     public long MaxTotalBufferedBytes { get; set; } = Math.Min(UsableMemoryBytes / 4, 1L << 30);
 
     /// <summary>
-    /// How long a client may take to ask for a session, or to disconnect when it was told to, from 100 ms to 10 min; 10
-    /// s by default.
+    /// How long a client may take to ask for a session and to get it, or to disconnect when it was told to, from 100 ms
+    /// to 10 min; 10 s by default.
     /// </summary>
     public TimeSpan HandshakeTimeout { get; set; } = TimeSpan.FromSeconds(10);
 

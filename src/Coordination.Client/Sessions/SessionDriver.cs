@@ -24,13 +24,11 @@ internal sealed partial class SessionDriver
     private readonly SessionMachine _machine;
     private readonly SessionTimer _timer;
     private readonly SessionProver _prover;
+    private readonly DirectProof _direct;
     private readonly SessionRivalry _rivalry;
 
     private QuorumProbe? _probe;
     private bool _hasBegunAnew;
-
-    // A caller was told that the session in force is overdue and cannot be proven: from then on nothing proves it.
-    private bool _wasDenied;
     private int _lastXid;
     private ClientSession _session;
 
@@ -48,6 +46,7 @@ internal sealed partial class SessionDriver
         _machine = new SessionMachine(SessionSettings.For(options, transports.Count, core.Clock));
         _timer = new SessionTimer(core.Clock, core.OnTimer);
         _prover = new SessionProver(pipe, _machine, core.Clock);
+        _direct = new DirectProof(_machine, current, pipe, core.Clock, transports);
         _rivalry = new SessionRivalry(core.Clock);
         _session = ClientSession.None(core);
     }
@@ -80,7 +79,8 @@ internal sealed partial class SessionDriver
     public void Tick(long now)
     {
         _timer.Fired();
-        ProveIfOverdue(now);
+        _direct.AskIfOverdue(now);
+        _direct.AskIfSilent(now);
         _machine.Tick(now, _current.PartAt);
         CarryOut(now);
     }
@@ -93,16 +93,16 @@ internal sealed partial class SessionDriver
     {
         if (session != _session || session.IsOver)
             return false;
-        ProveIfOverdue(now);
+        _direct.AskIfOverdue(now);
         CarryOut(now);
         bool stands = now < session.ValidUntil;
-        _wasDenied |= !stands;
+        _direct.WasDenied |= !stands;
         return stands;
     }
 
     public void Connected(long now, in ConnectResponse answer)
     {
-        ProveIfOverdue(now);
+        _direct.AskIfOverdue(now);
         _lastXid = answer.LastXid;
         _pipe.MaxRequestBytes = answer.MaxRequestBytes;
         _machine.Connected(now, answer);
@@ -111,7 +111,7 @@ internal sealed partial class SessionDriver
 
     public void Answered(long now, Call call, in Answer<Response> answer)
     {
-        ProveIfOverdue(now);
+        _direct.AskIfOverdue(now);
         bool isCommitted = !call.IsRead && CommittedWrites.IsCommitted(call.OpCode, answer.Code);
         bool isMadeUp = answer.Body is CallFailure { WasSent: false, IsRefusal: false }; // No server has heard it.
         if (!isMadeUp)
@@ -200,12 +200,6 @@ internal sealed partial class SessionDriver
         Log.AuthRefused(_logger, auth.Scheme);
         EndedBy = CallEnd.AuthFailed;
         Stop(_core.Clock.GetTimestamp());
-    }
-
-    private void ProveIfOverdue(long now)
-    {
-        if (!_wasDenied && _machine.IsOverdue(now) && _current.Connection?.TryProveAlive() == true)
-            _machine.Prove(now);
     }
 
     private void CarryOut(long now)
@@ -314,7 +308,7 @@ internal sealed partial class SessionDriver
             _pipe.Seen.Forget();
         }
 
-        _wasDenied = false;
+        _direct.WasDenied = false;
         SessionId id = grant.Ticket.Id;
         _prover.Begin(isTakenUp: id == _session.Id, isInherited: id != _session.Id && id == _options.Resume?.Id);
         var session = new ClientSession(_core, grant);

@@ -79,12 +79,14 @@ internal sealed class SessionMachine
     /// <summary>Whether the session in force can no longer be proven by the clock.</summary>
     public bool IsOverdue(long now) => Session is not null && now >= ValidUntil;
 
+    public bool IsSilent(long now) => IsServed && _heartbeat.IsSilent(now);
+
     public void Start(long now) => Dial(now);
 
     /// <summary>The ensemble, asked in this process, says that the session stands now.</summary>
     public void Prove(long now)
     {
-        if (Session is null)
+        if (Session is null && !IsServed)
             return;
         _heartbeat.Heard(now);
         Proof.Confirm(now);
@@ -331,8 +333,7 @@ internal sealed class SessionMachine
         Proof.Begin(_times, _dialledAt, isNew: !isResumed && _wanted.Ticket is null, answer.IsReadOnly);
         if (!isResumed && now >= ValidUntil)
         {
-            // The answer came too late to prove the session. If it came into force now, all that it holds would be
-            // lost.
+            // The answer came too late to prove the session. In force now, it would lose all that it holds.
             _wanted.AskAgain(Granted.Ticket);
             Put(SessionOutputKind.HangUp);
             DialOrStop(now);

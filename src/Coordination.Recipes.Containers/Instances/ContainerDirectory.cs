@@ -54,6 +54,7 @@ public sealed class ContainerDirectory
     /// <exception cref="RequestRejectedException">This process has no right to watch them
     /// (<see cref="ErrorCode.NoAuth"/>).</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
+    /// <exception cref="ObjectDisposedException">The client's replica in this process has failed.</exception>
     public async IAsyncEnumerable<ContainerChange> WatchAsync(
         [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {

@@ -170,6 +170,7 @@ public sealed class ContainerRuns
     /// </summary>
     /// <exception cref="RequestRejectedException">This process has no right to read it.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
+    /// <exception cref="ObjectDisposedException">The client's replica in this process has failed.</exception>
     public IAsyncEnumerable<ContainerRunView> WatchAsync(CancellationToken cancellationToken = default) =>
         WatchAsync(Path, options: null, cancellationToken);
 

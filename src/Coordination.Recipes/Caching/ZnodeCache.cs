@@ -71,7 +71,8 @@ public sealed partial class ZnodeCache : IAsyncDisposable
     /// <summary>
     /// The reason why the cache does not follow the ensemble at present; null if there is none. A client that is
     /// disconnected or disposed does not count: its <see cref="ICoordinationClient.State"/> shows that. An exception of
-    /// <see cref="CacheOptions.Filter"/> ends the cache, and is thrown to all that watch it. A full heap does not.
+    /// <see cref="CacheOptions.Filter"/> ends the cache, and is thrown to all that watch it. So does the failure of the
+    /// client's replica in this process. A full heap does not.
     /// </summary>
     public Exception? Failure => Volatile.Read(ref _failure);
 
@@ -98,6 +99,7 @@ public sealed partial class ZnodeCache : IAsyncDisposable
     /// watch. The stream ends when the cache or its client is disposed, and throws what
     /// <see cref="CacheOptions.Filter"/> has thrown.
     /// </summary>
+    /// <exception cref="ObjectDisposedException">The client's replica in this process has failed.</exception>
     public IAsyncEnumerable<CacheSnapshot> WatchAsync(CancellationToken cancellationToken = default) =>
         _newest.WatchAsync(cancellationToken: cancellationToken);
 
@@ -144,8 +146,11 @@ public sealed partial class ZnodeCache : IAsyncDisposable
         }
         catch (Exception over) when (over is OperationCanceledException or ObjectDisposedException)
         {
-            _first.TrySetException(over); // The cache or its client was disposed, or the start was given up.
-            _newest.End();
+            // Without a failure, the cache or its client was disposed, or the start was given up.
+            Exception? failure = ClientEnd.FailureIn(over, _client);
+            Volatile.Write(ref _failure, failure ?? Failure);
+            _first.TrySetException(over);
+            _newest.End(failure);
         }
         catch (Exception end)
         {

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Coordination.Recipes.Internal;
 using Coordination.Recipes.Snapshots;
 
 namespace Coordination.Recipes.Election;
@@ -33,8 +34,9 @@ public sealed class LeaderLatch : IAsyncDisposable
 
     /// <summary>
     /// Yields whether this process leads, then every change. A slow reader skips to the newest. The stream ends when
-    /// the latch is disposed.
+    /// the latch or its client is disposed.
     /// </summary>
+    /// <exception cref="ObjectDisposedException">The client's replica in this process has failed.</exception>
     public async IAsyncEnumerable<LeadershipChange> WatchAsync(
         [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
@@ -66,7 +68,7 @@ public sealed class LeaderLatch : IAsyncDisposable
         }
         catch (Exception over) when (over is OperationCanceledException or ObjectDisposedException)
         {
-            // Asked to end, or the client has ended.
+            _newest.End(ClientEnd.FailureIn(over, election.Client)); // Asked to end, or the client has ended.
         }
         catch (Exception failure)
         {
@@ -74,8 +76,6 @@ public sealed class LeaderLatch : IAsyncDisposable
             _newest.End(failure);
             throw;
         }
-
-        _newest.End();
     }
 
     private async Task LeadAsync(Leadership leadership, CancellationToken ends)

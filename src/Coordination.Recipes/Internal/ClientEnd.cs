@@ -17,4 +17,8 @@ internal static class ClientEnd
     /// </summary>
     public static bool IsOfEnsemble(ICoordinationClient client) =>
         client is CoordinationClient { Outage.IsForGood: true };
+
+    /// <summary>Returns the end of work if the client's replica in this process has failed; else null.</summary>
+    public static Exception? FailureIn(Exception end, ICoordinationClient client) =>
+        client is CoordinationClient { Outage.IsByFailure: true } ? end as ObjectDisposedException : null;
 }

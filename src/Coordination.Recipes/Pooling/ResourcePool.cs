@@ -188,6 +188,7 @@ public sealed class ResourcePool : IAsyncDisposable
     /// difference between two views. A slow reader gets only the newest view. The stream ends with the client.
     /// </summary>
     /// <exception cref="RequestRejectedException">The client has no right to read the pool.</exception>
+    /// <exception cref="ObjectDisposedException">The client's replica in this process has failed.</exception>
     public async IAsyncEnumerable<PoolView> WatchAsync(
         [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {

@@ -1,3 +1,6 @@
+using Coordination.Recipes;
+using Coordination.Recipes.Caching;
+using Coordination.Recipes.Election;
 using Coordination.Testing;
 using Coordination.Tests.Transports.Raft.Backups;
 using Coordination.Transports.Raft;
@@ -22,6 +25,26 @@ public sealed class FailedReplicaTests
         await Assert.ThrowsAsync<ObjectDisposedException>(() => BackupWorld.ConnectAsync(simulation, replica));
 
         Assert.Contains("has failed", later.Message, StringComparison.Ordinal);
+    });
+
+    [Fact]
+    public Task A_cache_and_a_latch_do_not_end_as_if_they_were_disposed() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new ReplicaUnderTest(simulation);
+        await using RunningReplica replica = world.Start();
+        await using CoordinationClient client = await BackupWorld.ConnectAsync(simulation, replica);
+        await using ZnodeCache cache = await client.CacheAsync("/");
+        await using LeaderLatch latch = client.Election("/election").StartLatch();
+        await latch.WatchAsync().FirstAsync(static change => change.IsLeader);
+        world.Disk.MakeReadOnly();
+
+        await Assert.ThrowsAsync<OutcomeUnknownException>(async () => await client.CreateAsync("/a"));
+
+        var ended = await Assert.ThrowsAsync<ObjectDisposedException>(async () => await cache.WatchAsync().LastAsync());
+        await Assert.ThrowsAsync<ObjectDisposedException>(async () => await latch.WatchAsync().LastAsync());
+        Assert.Contains("has failed", ended.Message, StringComparison.Ordinal);
+        Assert.Same(ended, cache.Failure);
+        Assert.False(latch.IsLeader);
     });
 
     [Fact]

@@ -68,4 +68,5 @@ internal static class EventIds
     public const int SessionOfSilentReplica = 5080;
     public const int NewDirectory = 5081;
     public const int TicksNeedPool = 5082;
+    public const int ImportLeftSubtreesOut = 5083;
 }

@@ -61,6 +61,8 @@ internal sealed class ImportedTree(ulong pathSeed)
                 NewestInSnapshot = Math.Max(NewestInSnapshot, zxid);
         }
 
+        if ((path.Length == 0) != (Store.Count == 0))
+            return false; // The root comes first, and once. Zeros in a damaged file look like it.
         if (path.Length == 0)
         {
             Store.Plant(Make("", content, PathHash.Root(pathSeed), ZnodeStore.RootSlot, acl, stat));
@@ -153,6 +155,16 @@ internal sealed class ImportedTree(ulong pathSeed)
         _sessions.Close(session);
         DeleteEphemerals(session, zxid);
     }
+
+    /// <summary>
+    /// The znodes that look ephemeral and have children. They have a time to live of ZooKeeper 3.5.3, so
+    /// <see cref="DeleteOwnerless"/> would delete them with all that is below.
+    /// </summary>
+    public ZPath[] FindOwnerlessParents() =>
+    [
+        .. _sessions.WithoutTimeout().SelectMany(session => Store.Ephemerals.Of(session))
+            .Where(slot => Store[slot].Children is { Count: > 0 }).Select(Store.PathOf),
+    ];
 
     /// <summary>
     /// Deletes the ephemeral znodes whose session is not open, as <c>ZooKeeperServer.loadData</c> does. Returns them.

@@ -41,15 +41,17 @@ internal sealed class JuteInput(Stream source, string path) : IDisposable
         return Take(Math.Max(0, length));
     }
 
-    public string Text()
+    public string Text() => TextOrNull() ?? throw Damaged("has a missing text");
+
+    public string? TextOrNull()
     {
         if (!TryFill(sizeof(int)))
             throw Damaged("ends");
         int length = BinaryPrimitives.ReadInt32BigEndian(_buffer.AsSpan(_start));
-        if (length is < 0 or > MostBytes)
+        if (length is < -1 or > MostBytes)
             throw Damaged($"has a text with the invalid length {length}");
-        var reader = new JuteReader(Take(sizeof(int) + length));
-        return reader.ReadString(MostBytes) ?? throw Damaged("has an invalid text");
+        var reader = new JuteReader(Take(sizeof(int) + Math.Max(0, length)));
+        return length == -1 ? null : reader.ReadString(MostBytes) ?? throw Damaged("has an invalid text");
     }
 
     /// <summary>

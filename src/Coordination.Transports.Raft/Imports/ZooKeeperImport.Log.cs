@@ -58,6 +58,13 @@ internal sealed partial class ZooKeeperImport
         public static partial void Ownerless(ILogger logger, int count, ZPath path);
 
         [LoggerMessage(
+            EventIds.ImportLeftSubtreesOut,
+            LogLevel.Warning,
+            "{Count} znodes with a time to live of ZooKeeper 3.5.3 have children, and are left out with them. One is "
+            + "{Path}. Create them again in ZooKeeper, without that time.")]
+        public static partial void OwnerlessParents(ILogger logger, int count, ZPath path);
+
+        [LoggerMessage(
             EventIds.ImportMissesAcls,
             LogLevel.Warning,
             "ZooKeeper has lost the ACLs of {Count} znodes, so only the super user has access to them. One is {Path}.")]

@@ -20,12 +20,12 @@ internal sealed partial class ZooKeeperImport(ILogger logger, bool acceptsLoss)
     private const string LogPrefix = "log.";
     private const int EpochBits = 32;
 
-    private readonly ILogger _losses = acceptsLoss ? logger : new RefusingLogger();
-    private readonly ILogger _notes = logger;
     private readonly List<string> _unknown = []; // The files that are left out for their names.
     private readonly List<long> _shown = []; // The zxids that the snapshots show. The logs must reach each.
     private long _zxid;
     private long _logged; // The zxid of the last transaction in the logs.
+
+    private ILogger Losses => acceptsLoss ? logger : new RefusingLogger();
 
     /// <exception cref="StorageException">
     /// ZooKeeper would not start from these files, or there is no transaction log. A missing log is accepted only if
@@ -53,9 +53,9 @@ internal sealed partial class ZooKeeperImport(ILogger logger, bool acceptsLoss)
             int first = Math.Max(0, Array.FindLastIndex(paths, path => ZxidOf(path) <= snapshot));
             for (int i = first; i < paths.Length; i++)
                 ReadLog(tree, paths[i], snapshot, next: paths.ElementAtOrDefault(i + 1));
-            long reached = _shown.Max();
+            long reached = _shown.Where(IsOfTransaction).DefaultIfEmpty().Max();
             if (_logged < reached && (paths.Length > 0 || snapshot < reached))
-                Log.LogsEndEarly(_losses, logs, new Zxid(_logged), new Zxid(reached));
+                Log.LogsEndEarly(Losses, logs, new Zxid(_logged), new Zxid(reached));
             return Finish(tree, data);
         }
         catch (Exception error) when (error is UnauthorizedAccessException or (IOException and not StorageException))
@@ -74,9 +74,11 @@ internal sealed partial class ZooKeeperImport(ILogger logger, bool acceptsLoss)
     {
         // A file that is named after a later transaction is no copy of one that was read.
         foreach (string path in _unknown)
-            Log.UnknownName(ZxidOf(path) > _zxid && IsOfTransaction(ZxidOf(path)) ? _losses : _notes, path);
+            Log.UnknownName(ZxidOf(path) > _zxid && IsOfTransaction(ZxidOf(path)) ? Losses : logger, path);
+        if (tree.FindOwnerlessParents() is [var parent, ..] parents)
+            Log.OwnerlessParents(Losses, parents.Length, parent);
         if (tree.DeleteOwnerless(_zxid) is [var first, ..] ownerless)
-            Log.Ownerless(_notes, ownerless.Length, first);
+            Log.Ownerless(logger, ownerless.Length, first);
         if (tree.FirstInvalid is { } invalid)
         {
             throw new StorageException(StorageFault.Foreign,
@@ -85,7 +87,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger, bool acceptsLoss)
         }
 
         if (tree.WithoutAcl.Min(StringComparer.Ordinal) is { } closed)
-            Log.WithoutAcl(_losses, tree.WithoutAcl.Count, closed);
+            Log.WithoutAcl(Losses, tree.WithoutAcl.Count, closed);
         return tree.Finish(_zxid);
     }
 
@@ -98,8 +100,8 @@ internal sealed partial class ZooKeeperImport(ILogger logger, bool acceptsLoss)
             {
                 ImportedTree tree = ZooKeeperSnapshot.Read(path);
                 _zxid = ZxidOf(path);
-                _shown.AddRange(tree.NewestInSnapshot, IsOfTransaction(_zxid) ? _zxid : 0);
-                skipped.ForEach(newer => Log.SnapshotLeftOut(_notes, newer.Path, newer.Fault.Message));
+                _shown.AddRange(tree.NewestInSnapshot, _zxid);
+                skipped.ForEach(newer => Log.SnapshotLeftOut(logger, newer.Path, newer.Fault.Message));
                 return tree;
             }
             catch (StorageException error)
@@ -124,7 +126,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger, bool acceptsLoss)
 
         // ZooKeeper may have stopped at such a moment, and starts from the file. But an interrupted copy is likelier.
         if (log is not { IsCutOff: false } && (next is null || ZxidOf(next) > _zxid + 1))
-            Log.CutOff(_losses, path, new Zxid(_zxid));
+            Log.CutOff(Losses, path, new Zxid(_zxid));
     }
 
     private void Apply(TransactionLog log, ImportedTree tree, string path, long snapshot)
@@ -136,19 +138,19 @@ internal sealed partial class ZooKeeperImport(ILogger logger, bool acceptsLoss)
                 throw log.Damaged(fault);
             _logged = Math.Max(_logged, zxid);
             if (zxid > _zxid + 1 && !IsNextInLaterEpoch(zxid))
-                Log.Missing(_losses, new Zxid(_zxid), new Zxid(zxid), path);
+                Log.Missing(Losses, new Zxid(_zxid), new Zxid(zxid), path);
             _zxid = Math.Max(_zxid, zxid);
         }
 
         if (log.FindBehindEnd() is { } later)
-            Log.Hole(_losses, path, log.Offset, later, new Zxid(_zxid));
+            Log.Hole(Losses, path, log.Offset, later, new Zxid(_zxid));
         else if (log.IsTorn)
-            Log.Torn(_notes, path, log.Offset);
+            Log.Torn(logger, path, log.Offset);
     }
 
-    // An epoch may end at any zxid, so only a snapshot can show that its last transactions are missing.
+    // An epoch may end at any zxid, so only another file can show that its last transactions are missing.
     private bool IsNextInLaterEpoch(long zxid) => zxid >> EpochBits > _zxid >> EpochBits && (uint)zxid <= 1
-        && !_shown.Exists(shown => IsOfTransaction(shown) && _zxid < shown && shown < zxid);
+        && !_shown.Concat(_unknown.Select(ZxidOf)).Any(seen => IsOfTransaction(seen) && _zxid < seen && seen < zxid);
 
     // The caller may pass the dataDir, or the version-2 directory in it.
     private static string VersionOf(string directory)

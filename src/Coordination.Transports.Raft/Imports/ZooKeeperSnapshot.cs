@@ -74,7 +74,7 @@ internal static class ZooKeeperSnapshot
             long number = input.Int64();
             var acl = new List<Acl>();
             for (int entries = input.Int32(); entries > 0; entries--)
-                acl.Add(new Acl((Permissions)input.Int32(), new AuthId(input.Text(), input.Text())));
+                acl.Add(new Acl((Permissions)input.Int32(), new AuthId(input.Text(), input.TextOrNull() ?? "")));
             numbers[number] = tree.Intern(acl);
         }
 

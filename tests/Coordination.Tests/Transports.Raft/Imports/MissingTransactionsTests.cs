@@ -136,7 +136,7 @@ public sealed class MissingTransactionsTests : IDisposable
         Assert.Contains($"{name} is left out", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
     }
 
-    [Theory, InlineData(0x65, 0), InlineData(0x66, 1)]
+    [Theory, InlineData(0x65, 0), InlineData(0x66, 1), InlineData(0x2_0000_0000, 0)]
     public void A_damaged_snapshot_shows_how_far_the_logs_must_reach(long zxid, int warnings)
     {
         _files.Create(0x65, "/a");
@@ -217,6 +217,33 @@ public sealed class MissingTransactionsTests : IDisposable
         ImportWithLoss();
 
         Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportMissesTransactions));
+    }
+
+    [Theory, InlineData("log.65.gz", 0), InlineData("log.66.gz", 1)]
+    public void A_packed_log_shows_a_gap_before_a_new_epoch(string name, int warnings)
+    {
+        _files.Create(0x65, "/a");
+        _files.Create(0x2_0000_0001, "/b");
+        File.WriteAllBytes(Path.Combine(_files.Folder, name), []);
+
+        ImportWithLoss();
+
+        Assert.Equal(warnings, _log.Lines.Count(line => line.Id == EventIds.ImportMissesTransactions));
+    }
+
+    [Fact]
+    public void Children_of_a_znode_with_an_old_time_to_live_are_a_loss()
+    {
+        _files.Znodes.AddRange([new("/lives", Owner: long.MinValue | 60_000), new("/lives/child")]);
+        _files.WriteSnapshot();
+        _files.Create(0x65, "/a");
+
+        IOException refused = Assert.ThrowsAny<IOException>(() => RaftReplica.ImportZooKeeper(_replica, _files.Folder));
+        ImportWithLoss();
+
+        Assert.Contains("left out with them. One is /lives.", refused.Message, StringComparison.Ordinal);
+        Assert.Equal(
+            [EventIds.ImportLeftSubtreesOut, EventIds.ImportLeftEphemeralsOut], _log.Lines.Select(line => line.Id));
     }
 
     // A follower has got it from its leader, or the log was truncated after it was taken.

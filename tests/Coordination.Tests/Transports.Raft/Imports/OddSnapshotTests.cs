@@ -1,5 +1,6 @@
 using Coordination.Tests.Ensemble;
 using Coordination.Transports.Raft;
+using Coordination.Transports.Raft.Imports;
 
 namespace Coordination.Tests.Transports.Raft.Imports;
 
@@ -86,6 +87,49 @@ public sealed class OddSnapshotTests : IDisposable
         await using RaftReplica replica = Import();
 
         Assert.Matches("^1 ephemeral znodes.* One is /lives", Assert.Single(_log.Lines).Text);
+    }
+
+    [Fact]
+    public async Task An_acl_may_have_a_null_id()
+    {
+        _files.HasNullId = true;
+        _files.Znodes.Add(new("/custom", Acl: 1));
+
+        await using RaftReplica replica = Import();
+        await using CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport);
+
+        Assert.Contains("custom", (await client.GetChildrenAsync("/")).Names);
+        Assert.Empty(_log.Lines);
+    }
+
+    [Fact]
+    public void Any_damage_of_the_newest_snapshot_leads_to_the_older_one()
+    {
+        _files.WriteSnapshot();
+        _files.Create(Next, "/a");
+        _files.Znodes.AddRange([new("/a"), new("/only-in-the-newest")]);
+        _files.Sessions.Add(7);
+        _files.HasNullId = true;
+        _files.WriteSnapshot(Next);
+        string path = Path.Combine(_files.Folder, $"snapshot.{Next:x}");
+        byte[] whole = File.ReadAllBytes(path);
+
+        for (int at = 0; at < whole.Length; at++)
+        {
+            int end = Math.Min(whole.Length, at + 200);
+            RequireOlder([.. whole[..at], .. new byte[end - at], .. whole[end..]]);
+            RequireOlder([.. whole[..at], (byte)~whole[at], .. whole[(at + 1)..]]);
+        }
+
+        void RequireOlder(byte[] damaged)
+        {
+            using var log = new RecordingLogger();
+            File.WriteAllBytes(path, damaged);
+
+            new ZooKeeperImport(log, acceptsLoss: false).Read(_files.Folder, logDirectory: null);
+
+            Assert.Equal(EventIds.ImportLeftSnapshotOut, Assert.Single(log.Lines).Id);
+        }
     }
 
     private RaftReplica Import()

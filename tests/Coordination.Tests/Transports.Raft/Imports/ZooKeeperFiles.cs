@@ -24,6 +24,9 @@ internal sealed class ZooKeeperFiles : IDisposable
     /// <summary>The sessions of the snapshot. Each has a time-out of 30 s.</summary>
     public List<long> Sessions { get; } = [];
 
+    /// <summary>Whether the snapshot has the ACL 1, with the scheme <c>custom</c> and a null id.</summary>
+    public bool HasNullId { get; set; }
+
     public string Folder { get; } = Directory.CreateTempSubdirectory("coordination-zookeeper-").FullName;
 
     public string LogPath => Path.Combine(Folder, "log.1");
@@ -36,11 +39,12 @@ internal sealed class ZooKeeperFiles : IDisposable
 
     public void WriteSnapshot(long zxid = SnapshotZxid)
     {
-        // A header with an id, the sessions, and no ACL.
+        // A header with an id, the sessions, and the ACLs.
         List<byte> file = [.. "ZKSN"u8, .. Int32(2), .. Int64(-1), .. Int32(Sessions.Count)];
         foreach (long session in Sessions)
             file.AddRange([.. Int64(session), .. Int32(30_000)]);
-        file.AddRange(Int32(0));
+        byte[] nullId = [.. Int32(1), .. Int64(1), .. Int32(1), .. Int32(1), .. Text("custom"), .. Int32(-1)];
+        file.AddRange(HasNullId ? nullId : Int32(0));
         foreach (Stored znode in Znodes)
         {
             byte[] stat = [.. new byte[44], .. Int64(znode.Owner), .. Int64(znode.Pzxid)];
@@ -84,6 +88,6 @@ internal sealed class ZooKeeperFiles : IDisposable
         WriteLog();
     }
 
-    /// <summary>A znode without data. Only the open ACL is in the snapshot.</summary>
+    /// <summary>A znode without data.</summary>
     internal sealed record Stored(string Path, long Acl = OpenAcl, long Owner = 0, long Pzxid = 0);
 }

@@ -37,8 +37,11 @@ internal static class Salvage
 
             LogPosition newest = NewestSnapshotOf(directory);
             RecoveredLog log = ReadLog(directory, newest.Index);
-            LogPosition last = Overtakes(newest, log) ? newest : log.Last;
-            return (last.Term, last.Index);
+            if (!Overtakes(newest, log))
+                return (log.Last.Term, log.Last.Index);
+            if (newest.Term < log.Last.Term)
+                LoadOrRefuse(directory.Snapshots, newest); // It lowers the rank, so it must not be a stray file.
+            return (newest.Term, newest.Index);
         })!; // Not null: there are several.
     }
 
@@ -60,7 +63,7 @@ internal static class Salvage
     }
 
     private static RecoveredLog ReadLog(DataDirectory directory, long firstNeeded) =>
-        LogRecovery.Read(directory, DurableMark.ReadForSalvage(directory.Storage), firstNeeded).ToLog();
+        LogRecovery.ReadEnd(directory, DurableMark.ReadForSalvage(directory.Storage), firstNeeded).ToLog();
 
     private static ZnodeTree ReadTree(IStorage survivor)
     {

@@ -39,9 +39,13 @@ internal sealed class DataDirectory : IDisposable
     /// <param name="replicaId">The number that the replica must have.</param>
     /// <param name="options">The options; null for the defaults.</param>
     public static DataDirectory Open(IStorage storage, byte replicaId, StorageOptions? options = null) =>
-        Open(storage, options ?? new StorageOptions(), directory => directory.IdentifyAs(replicaId));
+        Open(storage, options ?? new StorageOptions(), directory =>
+        {
+            directory.IdentifyAs(replicaId);
+            directory.Snapshots.DeleteUnfinished();
+        });
 
-    /// <summary>Opens the directory of any replica that has a log.</summary>
+    /// <summary>Opens the directory of any replica that has a log, to read it.</summary>
     public static DataDirectory OpenJoined(IStorage storage) => IsUsed(storage)
         ? Open(storage, new StorageOptions(), static directory => directory.IdentifyAsJoined())
         : throw NoData(storage);
@@ -81,13 +85,12 @@ internal sealed class DataDirectory : IDisposable
 
     public void Dispose() => _lock.Dispose();
 
-    private static DataDirectory Open(IStorage storage, StorageOptions options, Action<DataDirectory> identify)
+    private static DataDirectory Open(IStorage storage, StorageOptions options, Action<DataDirectory> prepare)
     {
         var directory = new DataDirectory(storage, options, Hold(storage));
         try
         {
-            identify(directory);
-            directory.Snapshots.DeleteUnfinished();
+            prepare(directory);
             return directory;
         }
         catch

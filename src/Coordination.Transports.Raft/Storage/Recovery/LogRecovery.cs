@@ -15,7 +15,7 @@ internal sealed class LogRecovery
     private LogRecovery(DataDirectory directory, List<SegmentHeader> segments, long durableBatch, long firstNeeded)
     {
         _storage = directory.Storage;
-        int first = Math.Max(0, segments.FindLastIndex(segment => segment.State.Last.Index < firstNeeded));
+        int first = Math.Max(0, SegmentOf(firstNeeded, segments));
         long known = Math.Clamp(segments[^1].State.Last.Index - segments[first].State.Last.Index, 0, MostExpected);
         _replay = new LogReplay(segments[first].State, capacity: (int)(known + (known / 4)));
         _durableBatch = durableBatch;
@@ -49,14 +49,16 @@ internal sealed class LogRecovery
     /// <param name="directory">The directory of the log.</param>
     /// <param name="durableBatch">The last batch that the mark knows to be durable.</param>
     /// <param name="firstNeeded">The segments that end before this entry are only checked.</param>
-    public static LogRecovery Read(DataDirectory directory, long durableBatch, long firstNeeded)
+    public static LogRecovery Read(DataDirectory directory, long durableBatch, long firstNeeded) =>
+        Read(directory, SegmentChain.Find(directory), durableBatch, firstNeeded);
+
+    /// <summary>As the method above, but the segments that end before the entry may be damaged or missing.</summary>
+    public static LogRecovery ReadEnd(DataDirectory directory, long durableBatch, long firstNeeded)
     {
         SegmentChain chain = SegmentChain.Find(directory);
-        var recovery = new LogRecovery(directory, chain.Segments, durableBatch, firstNeeded);
-
-        // After a truncation, a segment can begin at a lower index than the one before it.
-        long first = Math.Min(chain.Segments.Min(segment => segment.State.Last.Index) + 1, recovery._replay.FirstIndex);
-        return first <= recovery.State.OlderSnapshot.Index + 1 ? recovery : throw chain.Gap;
+        return SegmentOf(firstNeeded, chain.Segments) is >= 0 and var first
+            ? new LogRecovery(directory, chain.Segments[first..], durableBatch, firstNeeded)
+            : Read(directory, chain, durableBatch, firstNeeded);
     }
 
     public RecoveredLog ToLog()
@@ -82,6 +84,19 @@ internal sealed class LogRecovery
             entries[Math.Clamp(covered, 0, entries.Count)..],
             IsTorn ? $"{Newest.Path} ends at offset {Newest.End} in a batch that was never finished." : null);
     }
+
+    private static LogRecovery Read(DataDirectory directory, SegmentChain chain, long durableBatch, long firstNeeded)
+    {
+        var recovery = new LogRecovery(directory, chain.Segments, durableBatch, firstNeeded);
+
+        // After a truncation, a segment can begin at a lower index than the one before it.
+        long first = Math.Min(chain.Segments.Min(segment => segment.State.Last.Index) + 1, recovery._replay.FirstIndex);
+        return first <= recovery.State.OlderSnapshot.Index + 1 ? recovery : throw chain.Gap;
+    }
+
+    // Returns -1 if the entry lies before all segments.
+    private static int SegmentOf(long index, List<SegmentHeader> segments) =>
+        segments.FindLastIndex(segment => segment.State.Last.Index < index);
 
     private void ReadOlder(int first)
     {

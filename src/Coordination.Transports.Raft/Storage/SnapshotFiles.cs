@@ -163,6 +163,23 @@ internal sealed class SnapshotFiles(IStorage storage)
         }
     }
 
+    /// <summary>
+    /// Deletes the snapshots that a log has not reached, if the disk is short of room. Call it only for a member that
+    /// gets those entries from others.
+    /// </summary>
+    /// <remarks>
+    /// A process that ends between receiving a snapshot and installing it leaves one. The leader then sends another,
+    /// which needs the room.
+    /// </remarks>
+    public void MakeRoomAheadOf(RecoveredLog log)
+    {
+        foreach (LogPosition position in ListAll().Where(position => position.Index > log.Start.Index))
+        {
+            if (!log.Holds(position) && !HasRoomBeside(NameOf(position)))
+                storage.Delete(NameOf(position));
+        }
+    }
+
     /// <summary>Parses the name of a file, without its directory. Returns null if it is not a snapshot's.</summary>
     public static LogPosition? Parse(string file) =>
         file.EndsWith(Extension, StringComparison.Ordinal) ? PositionName.Parse(file[..^Extension.Length]) : null;

@@ -34,8 +34,8 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
     /// <summary>Whether the writes of snapshots fail as if the heap were full.</summary>
     public bool SnapshotsLackMemory { get; set; }
 
-    /// <summary>Called with the name of a file before each read of it. It may let time pass.</summary>
-    public Action<string>? Reading { get; set; }
+    /// <summary>Called before each read of a file. It may let time pass.</summary>
+    public Action? Reading { get; set; }
 
     /// <summary>Called when an operation ends the process.</summary>
     public Action? Stopped { get; init; }
@@ -302,7 +302,7 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
 
         public int Read(long offset, Span<byte> into)
         {
-            disk.Reading?.Invoke(name);
+            disk.Reading?.Invoke();
             if (file.IsUnreadable)
                 throw new StorageException(StorageFault.Failed, $"{disk.Locate(name)} could not be read.");
             return file.Read(offset, into);

@@ -6,10 +6,15 @@ namespace Coordination.Tests.Ensemble;
 /// <summary>Keeps what is logged, by level, id and text.</summary>
 internal sealed class RecordingLogger : ILoggerFactory, ILogger
 {
+    private readonly ConcurrentDictionary<int, TaskCompletionSource> _firstLines = [];
+
     public ConcurrentQueue<(LogLevel Level, int Id, string Text)> Lines { get; } = new();
 
     /// <summary>Told the id of each line.</summary>
     public Action<int>? Told { get; init; }
+
+    /// <summary>Completes when <see cref="Lines"/> has a line with this id.</summary>
+    public Task WaitForAsync(int id) => FirstLineOf(id).Task.WaitAsync(TestContext.Current.CancellationToken);
 
     public ILogger CreateLogger(string categoryName) => this;
 
@@ -33,6 +38,10 @@ internal sealed class RecordingLogger : ILoggerFactory, ILogger
         Func<TState, Exception?, string> formatter)
     {
         Lines.Enqueue((logLevel, eventId.Id, formatter(state, exception)));
+        FirstLineOf(eventId.Id).TrySetResult();
         Told?.Invoke(eventId.Id);
     }
+
+    private TaskCompletionSource FirstLineOf(int id) =>
+        _firstLines.GetOrAdd(id, static _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
 }

@@ -40,13 +40,12 @@ public sealed class FirstStartTests : IDisposable
     [Fact]
     public async Task Only_the_first_start_names_the_whole_path_of_its_directory()
     {
-        var told = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var log = new RecordingLogger { Told = id => _ = id == EventIds.NewDirectory && told.TrySetResult() };
+        using var log = new RecordingLogger();
         string relative = Path.GetRelativePath(Environment.CurrentDirectory, _directory);
         var options = new RaftReplicaOptions { Directory = relative, LoggerFactory = log };
 
         await RaftReplica.Start(options).DisposeAsync();
-        await told.Task.WaitAsync(TestContext.Current.CancellationToken);
+        await log.WaitForAsync(EventIds.NewDirectory);
         RealReplica.Announce(options, new DiskStorage(relative), log);
 
         Assert.StartsWith(

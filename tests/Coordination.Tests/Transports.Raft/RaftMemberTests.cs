@@ -122,12 +122,11 @@ public sealed class RaftMemberTests : IDisposable
 
         foreach ((int index, RaftPeer member) in Founders.Index())
         {
-            var waits = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            var log = new RecordingLogger { Told = id => _ = id == EventIds.OtherDirectory && waits.TrySetResult() };
+            var log = new RecordingLogger();
             await replicas[index].DisposeAsync();
             replicas[index] = Start(member, Founders, $"empty {member.Id}", log: log);
             if (member != Founders[^1])
-                await waits.Task;
+                await log.WaitForAsync(EventIds.OtherDirectory);
         }
 
         foreach (RaftReplica replica in replicas)

@@ -36,27 +36,22 @@ public sealed class LoopbackNameTests : IDisposable
     [Fact]
     public async Task It_warns_when_it_dials_the_other()
     {
-        var told = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var log = new RecordingLogger
-        {
-            Told = id => _ = id == EventIds.ListensOnLoopback && told.TrySetResult(),
-        };
         using var other = new TcpListener(IPAddress.Loopback, 0);
         other.Start();
         (string own, string far) =
             ($"orders-1:{FreePorts.Draw(1)[0]}", $"0.0.0.0:{((IPEndPoint)other.LocalEndpoint).Port}");
         var options = new RaftReplicaOptions { Peers = [new RaftPeer(1, own), new RaftPeer(2, far)] };
-        await using var peers = new TcpPeers(options, log) { FindOwnHost = _ => [IPAddress.Loopback] };
+        await using var peers = new TcpPeers(options, _log) { FindOwnHost = _ => [IPAddress.Loopback] };
         var identity = new ReplicaIdentity(1, Guid.NewGuid(), default);
         peers.Start(new PeerSwitch(), () => identity);
 
         peers.Send(2, new PeerMessage.Pong(1, 0, 0));
-        await told.Task.WaitAsync(TestContext.Current.CancellationToken);
+        await _log.WaitForAsync(EventIds.ListensOnLoopback);
 
         Assert.StartsWith(
             $"Replica 1 listens only at 127.0.0.1, because {own} means that on this machine. Other machines cannot "
             + $"connect to it, and replica 2 is at {far}.",
-            Assert.Single(log.Lines, line => line.Id == EventIds.ListensOnLoopback).Text,
+            Assert.Single(_log.Lines, line => line.Id == EventIds.ListensOnLoopback).Text,
             StringComparison.Ordinal);
     }
 }

@@ -295,15 +295,15 @@ public sealed class TcpPeersTests
     [Fact]
     public async Task A_replica_with_another_tick_is_refused()
     {
-        var refused = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var log = new RecordingLogger { Told = id => _ = id == EventIds.PeerRefused && refused.TrySetResult() };
+        var log = new RecordingLogger();
+        Task refused = log.WaitForAsync(EventIds.PeerRefused);
         var heard = new RecordingReceiver();
         await using TcpPeers first = Start(1, new RecordingReceiver(), tickMs: 1_000);
         await using TcpPeers second = Start(2, heard, log: log);
 
         first.Send(2, new PeerMessage.Ping(1, 0, 1, true));
 
-        Assert.Same(refused.Task, await Task.WhenAny(refused.Task, heard.First));
+        Assert.Same(refused, await Task.WhenAny(refused, heard.First));
         string said = log.Lines.First(line => line.Id == EventIds.PeerRefused).Text;
         Assert.Contains("replica 1 has a tick of 1000 ms, but replica 2 has 50 ms", said, StringComparison.Ordinal);
     }

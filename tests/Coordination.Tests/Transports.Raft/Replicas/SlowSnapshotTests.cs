@@ -61,7 +61,7 @@ public sealed class SlowSnapshotTests
         }
 
         await world.PassAsync(5_000);
-        world.DiskOf(leader).Reading = _ => world.ProcessOf(leader).Work(TimeSpan.FromSeconds(3));
+        world.DiskOf(leader).Reading = () => world.ProcessOf(leader).Work(TimeSpan.FromSeconds(3));
         foreach (byte id in late)
             world.Start(id, all);
         await world.PassAsync(60_000);

@@ -119,8 +119,7 @@ public sealed class LongAnswerTests
     [Fact]
     public async Task The_log_tells_why_the_list_of_a_third_party_client_is_refused()
     {
-        var warned = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var log = new RecordingLogger { Told = id => _ = id == 4016 && warned.TrySetResult() };
+        using var log = new RecordingLogger();
         await using TcpWorld world = TcpWorld.Start(o => (o.MaxAnswerBytes, o.LoggerFactory) = (100_000, log));
         await using CoordinationClient client = await world.ConnectAsync();
         await CreateChildrenAsync(client, count: 2);
@@ -129,7 +128,7 @@ public sealed class LongAnswerTests
         await other.RequestAsync(1, new GetChildrenRequest("/p"));
 
         Assert.Equal(ErrorCode.MarshallingError, (await other.ReadHeaderAsync()).Code);
-        await warned.Task.WaitAsync(Stop);
+        await log.WaitForAsync(4016);
         string warning = Assert.Single(log.Lines, static line => line.Id == 4016).Text;
         Assert.Contains("100,098 bytes long and at most 100,000", warning, StringComparison.Ordinal);
     }

@@ -61,8 +61,7 @@ public sealed class TlsTests : IDisposable
     [Fact]
     public async Task A_server_warns_of_a_client_that_it_refuses_in_the_handshake()
     {
-        var warned = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var log = new Ensemble.RecordingLogger { Told = id => _ = id == 4017 && warned.TrySetResult() };
+        using var log = new Ensemble.RecordingLogger();
         await using TcpWorld world = TcpWorld.Start(o =>
         {
             o.LoggerFactory = log;
@@ -71,7 +70,7 @@ public sealed class TlsTests : IDisposable
 
         await RefusalAsync(Transport(world));
 
-        await warned.Task.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
+        await log.WaitForAsync(4017);
     }
 
     [Fact]

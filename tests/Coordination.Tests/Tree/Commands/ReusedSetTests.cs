@@ -41,6 +41,7 @@ public sealed class ReusedSetTests
                 continue;
 
             // A set that repeats an xid gets the kept answer of another write. The snapshots have compared that one.
+            Assert.Equal((answer.Zxid, answer.Code), (again.Zxid, again.Code));
             Assert.Equal(answer.Body as SetDataResponse, again.Body as SetDataResponse);
             Assert.Equal(changes.Select(Describe), changesAgain.Select(Describe));
         }

@@ -58,12 +58,11 @@ public sealed class BalancerStartTests
     {
         await using var ensemble = InMemoryEnsemble.Start();
         await using CoordinationClient client = await CoordinationClient.ConnectAsync(ensemble.Transport, null, Token);
-        var listening = new TaskCompletionSource();
-        var log = new RecordingLogger { Told = id => _ = id == BalancerEventIds.Listening && listening.TrySetResult() };
+        var log = new RecordingLogger();
         var options = new TcpBalancerOptions { EndPoint = _endPoint, Service = "misspelt", LoggerFactory = log };
 
         await using TcpBalancer balancer = await TcpBalancer.StartAsync(options, client, Token);
-        await listening.Task; // The lines are written in order, on another thread.
+        await log.WaitForAsync(BalancerEventIds.Listening); // The lines are written in order, on another thread.
 
         Assert.Single(log.Lines, static line => line.Id == BalancerEventIds.QuorumLost);
     }

@@ -138,27 +138,27 @@ public sealed partial class CoordinationEnsemble
     /// </summary>
     /// <param name="silenceOf">For how long a replica has been silent.</param>
     /// <param name="proposed">The sessions with an end that waits in the log. The call updates the set.</param>
-    /// <param name="added">Gets the sessions whose end this call has proposed.</param>
-    internal void ExpireSessionsOf(
-        Func<byte, TimeSpan> silenceOf, HashSet<(SessionId, int Attach)> proposed, List<SessionRecord> added) =>
-        Change(state =>
+    /// <returns>The sessions whose end this call has proposed.</returns>
+    internal List<SessionRecord> ExpireSessionsOf(
+        Func<byte, TimeSpan> silenceOf, HashSet<(SessionId, int Attach)> proposed)
     {
-        if (state.IsOneOfSeveral && !state.IsProven)
-            return; // Another replica may lead by now, and this command could still reach it.
-        SessionRecord[] over =
-        [
-            .. state.Tree.Sessions.Where(session => session.Replica != state.Options.Replica
-                && silenceOf(session.Replica).TotalMilliseconds > session.TimeoutMs),
-        ];
-        proposed.IntersectWith(over.Select(static session => (session.Id, session.Attach)));
-        foreach (SessionRecord session in over.Where(session => !proposed.Contains((session.Id, session.Attach))))
+        List<SessionRecord> ending = [];
+        Change(state =>
         {
-            if (!state.TryPropose(ServingState.CommandOf(new ExpireSessionRequest(session.Id, session.Attach))))
-                continue;
-            proposed.Add((session.Id, session.Attach));
-            added.Add(session);
-        }
-    });
+            if (state.IsOneOfSeveral && !state.IsProven)
+                return; // Another replica may lead by now, and this command could still reach it.
+            SessionRecord[] over =
+            [
+                .. state.Tree.Sessions.Where(session => session.Replica != state.Options.Replica
+                    && silenceOf(session.Replica).TotalMilliseconds > session.TimeoutMs),
+            ];
+            proposed.IntersectWith(over.Select(static session => (session.Id, session.Attach)));
+            ending.AddRange(over.Where(session => !proposed.Contains((session.Id, session.Attach))
+                && state.TryPropose(ServingState.CommandOf(new ExpireSessionRequest(session.Id, session.Attach)))));
+        });
+        proposed.UnionWith(ending.Select(static session => (session.Id, session.Attach)));
+        return ending;
+    }
 
     /// <summary>The sessions that were last opened or resumed on a replica.</summary>
     internal SessionRecord[] SessionsOf(byte replica) =>

@@ -285,10 +285,13 @@ internal sealed class ServingState
     /// <summary>Disconnects all clients.</summary>
     public void Suspend()
     {
-        if (!IsSuspended && Connections.Count > 0)
-            Refusals.Suspensions.Add();
         if (!IsSuspended)
+        {
+            if (Connections.Count > 0)
+                Refusals.Suspensions.Add();
             Sessions.Interrupt();
+        }
+
         IsSuspended = true;
         Held.AreHeld = false;
         Connections.CloseAll(CloseReason.Disconnected);

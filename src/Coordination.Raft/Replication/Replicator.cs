@@ -1,4 +1,3 @@
-using Coordination.Raft.Log;
 using Coordination.Raft.Messages;
 using Coordination.Raft.Roles;
 
@@ -133,11 +132,9 @@ internal static class Replicator
         long previous = peer.Next - 1;
         var position = new LogPosition(previous, state.Log.TermAt(previous));
         state.Send(peer.Id, new AppendRequest(state.Term, position, entries, state.Log.Commit));
-        long bytes = (long)RaftLog.EntryBytes * entries.Length;
-        foreach (Entry entry in entries.Span)
-            bytes += entry.Payload.Length;
+        long last = previous + entries.Length;
         if (!entries.IsEmpty || peer.State == ProgressState.Probe)
-            peer.Sent(previous + entries.Length, bytes);
+            peer.Sent(last, state.Log.BytesBetween(previous, last));
         peer.ToldCommit = state.Log.Commit;
         return true;
     }

@@ -120,8 +120,9 @@ internal static class Following
     /// member has forgotten the later term: its snapshot was durable before that term, and it crashed in between.
     /// </summary>
     /// <remarks>
-    /// A request that ends earlier shows no such entry, and is answered with the commit index. That leader still
-    /// commits nothing there: each of its majorities has a voter of the later term, whose vote is durable.
+    /// A request that ends earlier shows no such entry, and is answered with the commit index. The deposed leader still
+    /// cannot commit that entry. Any majority includes a member that has voted in the later term, and that member
+    /// refuses it.
     /// </remarks>
     private static bool Contradicts(AppendRequest request, RaftLog log)
     {

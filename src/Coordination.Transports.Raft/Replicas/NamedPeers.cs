@@ -19,8 +19,8 @@ internal static class NamedPeers
         : [.. Enumerable.Range(1, options.FounderCount).Select(id => new RaftPeer((byte)id, ""))];
 
     /// <summary>
-    /// Returns both lists if they differ, else null. Throws if a member of a cluster is started without peers, or with
-    /// other fixed ones.
+    /// Returns both lists if they differ, else null. Throws if the directory of a cluster is opened without peers.
+    /// Throws for other fixed peers too, if the replica is one of the members.
     /// </summary>
     public static (string Named, string Members)? Compare(
         RaftReplicaOptions options, DataDirectory directory, Membership members)

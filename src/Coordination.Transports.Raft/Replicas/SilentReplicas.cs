@@ -94,9 +94,8 @@ internal sealed partial class SilentReplicas(TimeProvider time, TimeSpan patienc
             return;
         _looked = now;
         TimeSpan least = PlantedBugs.IsOn(PlantedBugs.ForgetsPatience) ? TimeSpan.Zero : patience;
-        List<SessionRecord> ending = [];
-        ensemble.ExpireSessionsOf(
-            replica => stillLeads() ? Count(replica, now) - least : TimeSpan.Zero, _proposed, ending);
+        List<SessionRecord> ending =
+            ensemble.ExpireSessionsOf(replica => stillLeads() ? Count(replica, now) - least : TimeSpan.Zero, _proposed);
         foreach (SessionRecord session in ending)
             Log.Expires(logger, session.Id.Value, session.Replica);
     }

@@ -103,6 +103,7 @@ public sealed class EventBudgetTests
     [Fact]
     public void Only_events_that_would_be_sent_are_forecast()
     {
+        TestScale.SkipIfQuick();
         ClientUnderTest owner = Own("/a", Share), other = _world.Connect();
         Fill(owner, "/hidden", 2 * Share, [new Acl(Permissions.Admin, AuthId.Anyone)]);
         Watch("/", _watchers);

@@ -39,6 +39,7 @@ public sealed class LoadToolTests
     [InlineData("bare-cluster", "set")]
     public async Task A_bare_server_answers_many_requests_at_once_without_an_error(string server, string operation)
     {
+        TestScale.SkipIfQuick();
         SampleRun run = await SampleRun.OfBenchmarkAsync(
             Tool, TestContext.Current.CancellationToken,
             "run", "--server", server, "--operation", operation, "--size", "300", "--warm-up", "0.1", "--seconds", "1");

@@ -71,7 +71,10 @@ internal sealed record SampleRun(int ExitCode, string Output, string Errors)
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        start.Environment["DOTNET_TieredPGO"] = "0"; // They end before it is worth its time.
+
+        // They end before optimized code is worth its time. Together these save a sixth of the work of a start.
+        start.Environment["DOTNET_TieredPGO"] = "0";
+        start.Environment["DOTNET_EnableWriteXorExecute"] = "0";
         return Process.Start(start) ?? throw new InvalidOperationException($"{program} did not start.");
     }
 

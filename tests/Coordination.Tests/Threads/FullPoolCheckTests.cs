@@ -10,6 +10,7 @@ public sealed class FullPoolCheckTests
     [Fact]
     public async Task A_check_that_needs_a_thread_of_a_full_pool_fails()
     {
+        TestScale.SkipIfQuick();
         if (OwnProcess.Told is null)
             await OwnProcess.RunAsync([""], Stop);
         else
@@ -20,6 +21,7 @@ public sealed class FullPoolCheckTests
     [Fact]
     public async Task Checks_go_on_in_a_full_pool_however_quickly_they_follow_each_other()
     {
+        TestScale.SkipIfQuick();
         if (OwnProcess.Told is null)
             await OwnProcess.RunAsync([""], Stop);
         else

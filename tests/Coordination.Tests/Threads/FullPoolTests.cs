@@ -22,6 +22,7 @@ public sealed class FullPoolTests
     [Fact]
     public async Task A_session_lives_on_in_a_full_pool_and_each_of_its_leases_hears_of_its_end()
     {
+        TestScale.SkipIfQuick();
         if (OwnProcess.Told is { } told)
         {
             LiveAndLose(new TcpTransport(ConnectionString.Parse(told[0])), Secure(told[1], told[2]));

@@ -17,6 +17,7 @@ public sealed class WaitingJobsTests
     [Fact]
     public async Task All_threads_of_the_pool_may_wait_for_one_lock()
     {
+        TestScale.SkipIfQuick();
         if (OwnProcess.Told is { } told)
         {
             FullPool.Bound();

@@ -19,6 +19,7 @@ public sealed class BlockedLoggerTests : IDisposable
     [Fact]
     public async Task A_cluster_is_founded_writes_and_removes_a_member()
     {
+        TestScale.SkipIfQuick();
         RaftReplica[] replicas = [.. _members.Select(Start)];
         var removed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         replicas[2].Failed.Register(removed.SetResult);

@@ -25,6 +25,7 @@ public sealed class LateAssemblyTests : IDisposable
     [InlineData(false), InlineData(true)] // Only a member of a cluster trims its log.
     public async Task The_first_snapshot_and_the_first_trimming_load_none(bool isMember)
     {
+        TestScale.SkipIfQuick();
         if (!OperatingSystem.IsLinux())
             throw TestPlatform.Needs("Linux");
         string[] member = isMember ? ["--id", "1", "--peers", $"1=127.0.0.1:{FreePorts.Draw(1)[0]}"] : [];

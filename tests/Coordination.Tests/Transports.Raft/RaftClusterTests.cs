@@ -58,6 +58,7 @@ public sealed class RaftClusterTests : IDisposable
     [Fact]
     public async Task The_secret_is_changed_while_the_cluster_runs()
     {
+        TestScale.SkipIfQuick();
         RaftReplica[] replicas = [.. _members.Select(Start)];
 
         foreach ((string, string?) secrets in new[] { ("secret", "new"), ("new", "secret"), ("new", (string?)null) })
@@ -74,6 +75,7 @@ public sealed class RaftClusterTests : IDisposable
     [Fact]
     public async Task The_secret_is_replaced_by_TLS_while_the_cluster_runs()
     {
+        TestScale.SkipIfQuick();
         using var authority = new TestAuthority();
         using X509Certificate2 certificate = authority.Issue("CN=Member", IPAddress.Loopback);
         RaftReplica[] replicas = [.. _members.Select(Start)];

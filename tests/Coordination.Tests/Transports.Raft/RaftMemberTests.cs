@@ -46,6 +46,7 @@ public sealed class RaftMemberTests : IDisposable
     [Fact]
     public async Task All_members_move_to_new_addresses_at_once()
     {
+        TestScale.SkipIfQuick();
         RaftReplica[] replicas = [.. Founders.Select(member => Start(member, Founders))];
         await using (CoordinationClient before = await CoordinationClient.ConnectAsync(replicas[0].Transport))
             await before.CreateAsync("/kept");
@@ -68,6 +69,7 @@ public sealed class RaftMemberTests : IDisposable
     [Fact]
     public async Task A_removed_member_that_still_runs_does_not_get_the_messages_for_its_successor()
     {
+        TestScale.SkipIfQuick();
         RaftReplica first = Start(_members[0], _members[..1]);
         await (await CoordinationClient.ConnectAsync(first.Transport)).DisposeAsync();
         await using RaftReplica removed = Start(_members[1], _members[..2]);
@@ -91,6 +93,7 @@ public sealed class RaftMemberTests : IDisposable
     public async Task A_replica_with_an_empty_directory_replaces_the_lost_member_by_itself(
         bool isOnAnotherMachine, bool isEncrypted)
     {
+        TestScale.SkipIfQuick();
         using var authority = new TestAuthority();
         using X509Certificate2 certificate = authority.Issue("CN=Member", IPAddress.Loopback);
         if (isEncrypted)
@@ -116,6 +119,7 @@ public sealed class RaftMemberTests : IDisposable
     [Fact]
     public async Task Members_that_are_emptied_one_after_another_found_a_new_cluster()
     {
+        TestScale.SkipIfQuick();
         RaftReplica[] replicas = [.. Founders.Select(member => Start(member, Founders))];
         await using (CoordinationClient before = await CoordinationClient.ConnectAsync(replicas[2].Transport))
             await before.CreateAsync("/old");

@@ -40,6 +40,7 @@ public sealed class ReplicaDisposalTests : IDisposable
     [Fact]
     public async Task A_certificate_that_never_comes_does_not_keep_the_directory_even_if_the_warning_blocks()
     {
+        TestScale.SkipIfQuick();
         using var log = new HeldLogger(EventIds.StoppedLate);
         using var authority = new TestAuthority();
         using X509Certificate2 certificate = authority.Issue("CN=Member", IPAddress.Loopback);
@@ -70,6 +71,7 @@ public sealed class ReplicaDisposalTests : IDisposable
     [Fact]
     public async Task A_logger_that_blocks_the_stop_lets_it_return_and_keeps_the_directory_meanwhile()
     {
+        TestScale.SkipIfQuick();
         using var log = new HeldLogger(Coordination.Ensemble.EventIds.EnsembleStopped);
 
         await Start(1, log: log).DisposeAsync();

@@ -32,6 +32,7 @@ public sealed class BoundedTimeTests
         + "step choosemsr 4 type osd")]
     public void Absurd_tries_end_all_the_same(string kind, string steps)
     {
+        TestScale.SkipIfQuick();
         CrushMap map = CrushText.Compile($"{Head}\nrule all {{ id 0 type {kind} {steps} step emit }}");
         var mapper = new CrushMapper(map, 0, replicas: 4, new MapperOptions { UseVectors = false });
         var results = new int[4];

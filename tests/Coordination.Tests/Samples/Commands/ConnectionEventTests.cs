@@ -10,6 +10,7 @@ public sealed class ConnectionEventTests : CommandTests
     [Fact]
     public async Task After_a_lost_session_it_goes_on_with_a_new_one()
     {
+        TestScale.SkipIfQuick();
         Process contender = StartLock();
         JsonElement first = await EventAsync(contender, "acquired");
 

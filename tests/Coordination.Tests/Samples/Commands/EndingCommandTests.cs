@@ -38,6 +38,7 @@ public sealed class EndingCommandTests : CommandTests
     [Theory, MemberData(nameof(Commands))]
     public async Task A_signal_ends_it_and_nothing_of_it_is_left(string told, string command)
     {
+        TestScale.SkipIfQuick();
         string[] words = command.Split(' ');
         foreach (string signal in (string[])["TERM", "INT"])
         {
@@ -53,6 +54,7 @@ public sealed class EndingCommandTests : CommandTests
     [Theory, MemberData(nameof(UnheardCommands))]
     public async Task A_signal_ends_it_though_no_server_answers(string told, string command)
     {
+        TestScale.SkipIfQuick();
         string[] words = command.Split(' ');
         Process cut = StartLimited(endMs: null, words[0], words[1..]);
         await EventAsync(cut, told);

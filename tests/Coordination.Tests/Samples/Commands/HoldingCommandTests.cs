@@ -24,6 +24,7 @@ public sealed class HoldingCommandTests : CommandTests
     [Theory, MemberData(nameof(Holdings))]
     public async Task Who_was_stopped_until_another_holds_says_first_that_it_is_lost(string begins, string holding)
     {
+        TestScale.SkipIfQuick();
         string[] command = holding.Split(' ');
         Process stopped = Start(command[0], [.. command[1..], "--session-ms", "1000"]);
         await EventAsync(stopped, begins);
@@ -67,6 +68,7 @@ public sealed class HoldingCommandTests : CommandTests
     [InlineData("(sleep 600 &); echo up; exec sleep 600", 600_000)] // The child has lost its parent before.
     public async Task A_command_ends_with_the_process_that_runs_it(string script, int endMs)
     {
+        TestScale.SkipIfQuick();
         Process holder = StartLimited(endMs, "lock", "--path", "/held", "--", "sh", "-c", script);
         await EventAsync(holder, "acquired");
         Assert.Equal("up", await LineAsync(holder));
@@ -181,6 +183,7 @@ public sealed class HoldingCommandTests : CommandTests
     [Fact]
     public async Task An_attempt_is_given_up_in_time_while_the_holder_tells_its_renewals()
     {
+        TestScale.SkipIfQuick();
         Process holder = Start("lock", "--path", "/held", "--show-held");
         JsonElement acquired = await EventAsync(holder, "acquired");
         Process other = Start("lock", "--path", "/held", "--timeout-ms", "50", "--gap-ms", "1", "--count", "2");

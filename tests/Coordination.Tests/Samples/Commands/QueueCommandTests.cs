@@ -27,6 +27,7 @@ public sealed class QueueCommandTests : CommandTests
     [Fact]
     public async Task No_item_is_completed_when_nobody_reads_the_output()
     {
+        TestScale.SkipIfQuick();
         Process taker = Start("queue", "take", "--path", "/queue");
         await EventAsync(taker, "ready");
         taker.StandardOutput.Close();

@@ -81,6 +81,7 @@ public sealed class AgentCommandTests(SampleTree tree) : IClassFixture<SampleTre
     [Fact]
     public async Task An_agent_removes_its_containers_when_its_terminal_hangs_up()
     {
+        TestScale.SkipIfQuick();
         string[] place = tree.NextPlace();
         await using var engine = new OneContainerEngine();
         await using AgentProcess agent = await StartAgentAsync(engine, place);
@@ -106,6 +107,7 @@ public sealed class AgentCommandTests(SampleTree tree) : IClassFixture<SampleTre
     [Fact]
     public async Task An_agent_and_a_view_end_when_nobody_reads_their_output()
     {
+        TestScale.SkipIfQuick();
         string[] place = tree.NextPlace();
         string socket = Path.Combine(_folder.FullName, "socket");
         await using var engine = new OneContainerEngine();

@@ -12,6 +12,7 @@ public sealed class PoolCommandTests(SampleTree tree) : IClassFixture<SampleTree
     [Fact]
     public async Task Slices_are_claimed_resized_and_released_and_every_change_is_shown()
     {
+        TestScale.SkipIfQuick();
         string[] place = tree.NextPlace();
         await using AgentProcess audit = AgentProcess.Start(["pool", "slices", .. place, "--follow"]);
         Assert.Equal("synced", Text(await audit.ReadAsync(), "op"));

@@ -114,7 +114,7 @@ public sealed class OddSnapshotTests : IDisposable
         string path = Path.Combine(_files.Folder, $"snapshot.{Next:x}");
         byte[] whole = File.ReadAllBytes(path);
 
-        for (int at = 0; at < whole.Length; at++)
+        for (int at = 0; at < whole.Length; at += TestScale.Factor == 1 ? 7 : 1)
         {
             int end = Math.Min(whole.Length, at + 200);
             RequireOlder([.. whole[..at], .. new byte[end - at], .. whole[end..]]);

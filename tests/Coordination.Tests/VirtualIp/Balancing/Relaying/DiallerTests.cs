@@ -26,6 +26,7 @@ public sealed class DiallerTests : IDisposable
     [Fact]
     public async Task A_connection_that_the_server_took_in_time_outlasts_a_full_pool()
     {
+        TestScale.SkipIfQuick();
         // Only Linux tells the state of a connection.
         if (!OperatingSystem.IsLinux())
             throw TestPlatform.Needs("Linux");

@@ -53,7 +53,7 @@ internal sealed partial class ZooKeeperImport(ILogger logger, bool acceptsLoss)
             int first = Math.Max(0, Array.FindLastIndex(paths, path => ZxidOf(path) <= snapshot));
             for (int i = first; i < paths.Length; i++)
                 ReadLog(tree, paths[i], snapshot, next: paths.ElementAtOrDefault(i + 1));
-            long reached = _shown.Where(IsOfTransaction).DefaultIfEmpty().Max();
+            long reached = _shown.Max();
             if (_logged < reached && (paths.Length > 0 || snapshot < reached))
                 Log.LogsEndEarly(Losses, logs, new Zxid(_logged), new Zxid(reached));
             return Finish(tree, data);
@@ -100,14 +100,14 @@ internal sealed partial class ZooKeeperImport(ILogger logger, bool acceptsLoss)
             {
                 ImportedTree tree = ZooKeeperSnapshot.Read(path);
                 _zxid = ZxidOf(path);
-                _shown.AddRange(tree.NewestInSnapshot, _zxid);
+                _shown.AddRange(tree.NewestInSnapshot, IsOfTransaction(_zxid) ? _zxid : 0);
                 skipped.ForEach(newer => Log.SnapshotLeftOut(logger, newer.Path, newer.Fault.Message));
                 return tree;
             }
             catch (StorageException error)
             {
                 skipped.Add((path, error));
-                _shown.Add(ZxidOf(path));
+                _shown.Add(ZxidOf(path)); // Also that of an election: a follower that got it may lack writes before it.
             }
         }
 

@@ -136,7 +136,7 @@ public sealed class MissingTransactionsTests : IDisposable
         Assert.Contains($"{name} is left out", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
     }
 
-    [Theory, InlineData(0x65, 0), InlineData(0x66, 1), InlineData(0x2_0000_0000, 0)]
+    [Theory, InlineData(0x65, 0), InlineData(0x66, 1), InlineData(0x2_0000_0000, 1)]
     public void A_damaged_snapshot_shows_how_far_the_logs_must_reach(long zxid, int warnings)
     {
         _files.Create(0x65, "/a");

@@ -1,6 +1,7 @@
 using Coordination.Tests.Ensemble;
 using Coordination.Transports.Raft;
 using Coordination.Transports.Raft.Imports;
+using Coordination.Tree;
 
 namespace Coordination.Tests.Transports.Raft.Imports;
 
@@ -98,7 +99,8 @@ public sealed class OddSnapshotTests : IDisposable
         await using RaftReplica replica = Import();
         await using CoordinationClient client = await CoordinationClient.ConnectAsync(replica.Transport);
 
-        Assert.Contains("custom", (await client.GetChildrenAsync("/")).Names);
+        var refused = await Assert.ThrowsAsync<RequestRejectedException>(() => client.GetAsync("/custom").AsTask());
+        Assert.Equal(ErrorCode.NoAuth, refused.Code);
         Assert.Empty(_log.Lines);
     }
 
@@ -126,8 +128,9 @@ public sealed class OddSnapshotTests : IDisposable
             using var log = new RecordingLogger();
             File.WriteAllBytes(path, damaged);
 
-            new ZooKeeperImport(log, acceptsLoss: false).Read(_files.Folder, logDirectory: null);
+            ZnodeTree tree = new ZooKeeperImport(log, acceptsLoss: false).Read(_files.Folder, logDirectory: null);
 
+            Assert.Equal((Next, _files.Znodes.Count - 1), (tree.LastZxid.Value, tree.ZnodeCount));
             Assert.Equal(EventIds.ImportLeftSnapshotOut, Assert.Single(log.Lines).Id);
         }
     }

@@ -80,8 +80,7 @@ internal sealed partial class PartsAssembly(
             Log.OnlyMember(logger, options.Replica);
         if (members.Members.Length == 1 && members.Has(options.Replica, directory.Identity.Incarnation))
             NewestSnapshot.RefuseAhead(directory.Snapshots, recovered);
-        else
-            directory.Snapshots.MakeRoomAheadOf(recovered);
+        directory.Snapshots.NoteLeftovers(recovered);
     }
 
     private void AddDiskActors(ReplicaParts parts, WriteAheadLog log, RestoredTree restored)

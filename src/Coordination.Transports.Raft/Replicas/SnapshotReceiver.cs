@@ -181,6 +181,7 @@ internal sealed partial class SnapshotReceiver(
         GiveUp("the leader has begun another one");
         (_sender, _term, _position, _bytes) = (peer, first.Term, first.Position, first.Length);
         Log.Receives(logger, _position.Index, peer, _bytes);
+        files.MakeRoomFor(_position);
         _file = files.Create(_position, isReceived: true);
     }
 

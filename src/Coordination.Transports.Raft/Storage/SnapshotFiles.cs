@@ -17,6 +17,7 @@ internal sealed class SnapshotFiles(IStorage storage)
 
     // The snapshots that were found damaged or could not be read.
     private readonly ConcurrentDictionary<LogPosition, bool> _passedOver = [];
+    private readonly List<LogPosition> _leftovers = [];
 
     /// <summary>Tries to load a snapshot. Returns its fault; null if it has none.</summary>
     public delegate string? Loader(LogPosition position, IReadableFile file);
@@ -42,6 +43,9 @@ internal sealed class SnapshotFiles(IStorage storage)
     /// <param name="isLinked">Whether it has a base. It then leaves a spare file to the next base.</param>
     public SnapshotFileWriter Create(LogPosition position, bool isReceived = false, bool isLinked = false)
     {
+        // The log will rely on the new file. If it has passed a leftover, it may keep that as its older snapshot.
+        lock (_leftovers)
+            _leftovers.RemoveAll(left => left == position || (!isReceived && left.Index < position.Index));
         string name = NameOf(position);
         string unfinished = name[..^Extension.Length] + (isReceived ? ".received" : "") + UnfinishedExtension;
         return new SnapshotFileWriter(storage, Directory, unfinished, name, reuses: !isReceived && !isLinked)
@@ -163,20 +167,27 @@ internal sealed class SnapshotFiles(IStorage storage)
         }
     }
 
-    /// <summary>
-    /// Deletes the snapshots that a log has not reached, if the disk is short of room. Call it only for a member that
-    /// gets those entries from others.
-    /// </summary>
-    /// <remarks>
-    /// A process that ends between receiving a snapshot and installing it leaves one. The leader then sends another,
-    /// which needs the room.
-    /// </remarks>
-    public void MakeRoomAheadOf(RecoveredLog log)
+    /// <summary>Notes the snapshots that the log has not reached at a start, for <see cref="MakeRoomFor"/>.</summary>
+    /// <remarks>A process that ends between receiving a snapshot and installing it leaves one.</remarks>
+    public void NoteLeftovers(RecoveredLog log)
     {
-        foreach (LogPosition position in ListAll().Where(position => position.Index > log.Start.Index))
+        lock (_leftovers)
+            _leftovers.AddRange(List().Where(position => position.Index > log.Start.Index && !log.Holds(position)));
+    }
+
+    /// <summary>
+    /// Deletes the leftovers that a snapshot from the leader replaces, if the disk is short of room. Until a leader
+    /// sends one, a salvage may need them.
+    /// </summary>
+    public void MakeRoomFor(LogPosition coming)
+    {
+        lock (_leftovers)
         {
-            if (!log.Holds(position) && !HasRoomBeside(NameOf(position)))
-                storage.Delete(NameOf(position));
+            foreach (string name in _leftovers.Where(position => position.Index <= coming.Index).Select(NameOf))
+            {
+                if (!HasRoomBeside(name))
+                    storage.Delete(name);
+            }
         }
     }
 
@@ -193,7 +204,7 @@ internal sealed class SnapshotFiles(IStorage storage)
         }
         catch (StorageException)
         {
-            return false; // A file that cannot be opened can still be deleted.
+            return FreeBytes >= DeletedFile.LeastAmpleBytes; // Its size is unknown.
         }
     }
 

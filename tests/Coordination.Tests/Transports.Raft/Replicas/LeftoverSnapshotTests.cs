@@ -1,5 +1,6 @@
 using Coordination.Raft;
 using Coordination.Testing;
+using Coordination.Transports.Raft.Peers;
 using Coordination.Transports.Raft.Storage;
 
 namespace Coordination.Tests.Transports.Raft.Replicas;
@@ -10,7 +11,7 @@ public sealed class LeftoverSnapshotTests
     [Theory]
     [InlineData(1_000_000, false)]
     [InlineData(2L << 30, true)]
-    public Task Its_start_deletes_the_file_if_the_next_transfer_may_need_the_room(long freeBytes, bool isKept) =>
+    public Task The_file_stays_until_the_next_transfer_may_need_its_room(long freeBytes, bool isKept) =>
         Simulation.RunAsync(1, async simulation =>
     {
         var world = new MemberWorld(simulation);
@@ -18,16 +19,29 @@ public sealed class LeftoverSnapshotTests
         await world.WriteAsync(100);
         byte late = world.Replicas.Keys.First(id => id != world.Leader);
         await world.StopAsync(late);
-        IReadOnlyList<LogPosition> own = world.SnapshotsOf(late);
         await world.WriteAsync(100);
         LogPosition received = CopyNewestSnapshot(world.DiskOf(world.Leader), world.DiskOf(late));
+        await using (CoordinationClient writer = await world.ConnectAsync("large", world.Leader))
+        {
+            for (int i = 0; i < 3; i++)
+                await writer.CreateAsync($"/{i}", new byte[900_000]); // The next snapshot has several parts.
+        }
+
+        await world.WriteAsync(100);
         world.DiskOf(late).FreeBytes = freeBytes;
+        bool? isThere = null;
+        world.Network.Loses = (_, message) =>
+        {
+            if (message is PeerMessage.SnapshotWanted)
+                isThere ??= world.SnapshotsOf(late).Contains(received);
+            return false;
+        };
 
         world.Start(late, 1, 2, 3);
-
-        Assert.NotEmpty(own);
-        Assert.Equal(isKept ? [received, .. own] : own, world.SnapshotsOf(late));
+        Assert.Contains(received, world.SnapshotsOf(late)); // A salvage needs it if there is no leader.
         await world.PassAsync(5_000);
+
+        Assert.Equal(isKept, isThere);
         Assert.Equal(world.Replicas[world.Leader].Ensemble.LastZxid, world.Replicas[late].Ensemble.LastZxid);
         await world.StopAllAsync();
     });

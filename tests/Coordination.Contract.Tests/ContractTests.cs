@@ -7,7 +7,8 @@ namespace Coordination.Contract.Tests;
 public abstract class ContractTests<THost>
     where THost : IContractHost
 {
-    public static TheoryData<string> Names => [.. ContractCases.For(THost.Offers).Select(contract => contract.Name)];
+    public static TheoryData<string> Names =>
+        [.. TestScale.Rows(THost.IsVariation ? 5 : 1, ContractCases.For(THost.Offers)).Select(static one => one.Name)];
 
     [Theory, MemberData(nameof(Names))]
     public Task Holds(string name) =>

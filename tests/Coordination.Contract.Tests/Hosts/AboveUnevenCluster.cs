@@ -9,6 +9,8 @@ namespace Coordination.Contract.Tests.Hosts;
 /// </summary>
 public sealed class AboveUnevenCluster : IContractHost
 {
+    public static bool IsVariation => true;
+
     public static ContractNeeds Offers => AboveCluster.Offers;
 
     public static Task RunAsync(ContractCase contract) => Simulation.SweepAsync(TestScale.Factor, simulation =>

@@ -6,6 +6,8 @@ namespace Coordination.Contract.Tests.Hosts;
 /// <summary>In memory, on threads and the machine's clock; so without the cases that wait for time to pass.</summary>
 public sealed class OnThreads : IContractHost
 {
+    public static bool IsVariation => true;
+
     public static ContractNeeds Offers => Ensembles.Offers;
 
     public static async Task RunAsync(ContractCase contract)

@@ -9,6 +9,8 @@ namespace Coordination.Contract.Tests.Hosts;
 /// </summary>
 public sealed class OverUnevenLinks : IContractHost
 {
+    public static bool IsVariation => true;
+
     public static ContractNeeds Offers => OnVirtualTime.Offers;
 
     private static int Seeds => TestScale.Cases(4, quick: 4);

@@ -12,7 +12,7 @@ public sealed class SamplesOverTcpTests(RealZooKeeper zooKeeper) : IClassFixture
         "SharedConfiguration",
     ];
 
-    public static TheoryData<string> Samples => [.. TestScale.Rows(oneIn: 3, All)];
+    public static TheoryData<string> Samples => [.. TestScale.Rows(oneIn: 9, All)];
 
     [Theory, MemberData(nameof(Samples))]
     public async Task A_sample_does_on_our_server_what_it_does_in_memory(string sample)

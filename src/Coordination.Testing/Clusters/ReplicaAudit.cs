@@ -20,7 +20,10 @@ internal sealed class ReplicaAudit(byte id, SimulatedDisk disk, ClusterAudit clu
     private LogPosition _lastWritten;
     private int _cutsUnderWay; // Writes that replace entries. After a crash, they may or may not have happened.
 
-    /// <summary>Allows the next process to know less, because the disk was damaged.</summary>
+    /// <summary>
+    /// Allows the next process to know less. A damaged last batch looks torn if a power cut has also lost its mark.
+    /// The checks between replicas do not forgive an election that such a replica then decides.
+    /// </summary>
     public void Forgive() => (_written, _lastWritten) = (default, default);
 
     public void OnStarted(RaftCore core)

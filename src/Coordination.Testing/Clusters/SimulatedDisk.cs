@@ -164,8 +164,7 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
     {
         foreach ((string name, SimulatedFile file) in _files)
         {
-            if (name.EndsWith(SegmentName.Extension, StringComparison.Ordinal)
-                && !(file.IsSynced && _durable.GetValueOrDefault(name) == file))
+            if (IsSegment(name) && !(file.IsSynced && _durable.GetValueOrDefault(name) == file))
                 return name;
         }
 
@@ -218,17 +217,23 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
         _files = new(_durable);
     }
 
-    /// <summary>Flips a bit in one of the files, or writes one of its sectors to the wrong place.</summary>
+    /// <summary>
+    /// Flips a bit in one of the files, or writes one of its sectors to the wrong place. At least half of the damage is
+    /// in the newest segment, where it can be mistaken for an unfinished write.
+    /// </summary>
     public void Damage(bool misdirects)
     {
         SimulatedFile[] files = [.. _files.Values.Where(file => file.Length > 0)];
         if (files.Length == 0)
             return;
-        SimulatedFile damaged = files[_random.Next(files.Length)];
+        string? newest = _files.Keys.Where(IsSegment).Max(StringComparer.Ordinal);
+        SimulatedFile damaged =
+            newest is not null && _random.Chance(0.5) ? _files[newest] : files[_random.Next(files.Length)];
+        int used = damaged.Bytes.AsSpan().LastIndexOfAnyExcept((byte)0) + 1;
         if (misdirects)
             damaged.Misdirect(_random);
         else
-            damaged.Flip(_random.Next(8 * damaged.Length));
+            damaged.Flip(_random.Next(8 * (used > 0 && _random.Chance(0.75) ? used : damaged.Length)));
     }
 
     /// <summary>Another disk with the same files.</summary>
@@ -240,6 +245,8 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
         copy._durable = new(copy._files);
         return copy;
     }
+
+    private static bool IsSegment(string name) => name.EndsWith(SegmentName.Extension, StringComparison.Ordinal);
 
     private static string DirectoryOf(string name) => name.Contains('/') ? name[..name.IndexOf('/')] : "";
 

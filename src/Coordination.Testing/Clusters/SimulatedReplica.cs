@@ -13,6 +13,7 @@ namespace Coordination.Testing;
 internal sealed class SimulatedReplica : ITransport
 {
     private const double SlowDiskChance = 0.3;
+    private const double BackgroundChance = 0.75; // Otherwise that work comes too late, as on a busy machine.
     private const double AtOnceChance = 0.44; // Of all failures. The others come at an operation of the disk.
     private const double OrderlyChance = 0.32; // Of the failures that come at once.
     private static readonly TimeSpan SlowestDisk = TimeSpan.FromMilliseconds(100);
@@ -27,6 +28,8 @@ internal sealed class SimulatedReplica : ITransport
     private readonly List<List<(byte From, byte To)>> _cuts = []; // The links of each cut. Cuts may overlap.
     private int _disks;
     private bool _autoJoin;
+    private bool _isDamaged; // Of the present disk.
+    private bool _mayBeRemoved; // Only the disk that was given up may learn that.
     private RunningReplica? _running;
     private RunningReplica? _stopping; // The last that its owner has ended.
     private TimeSpan? _downtimeAfterStop; // Null unless a stop is under way and its fault still lasts.
@@ -63,11 +66,12 @@ internal sealed class SimulatedReplica : ITransport
     /// <summary>The running replica; null while the process is down.</summary>
     public RunningReplica? Running => Process.IsCrashed ? null : _running;
 
-    /// <summary>
-    /// Whether the replica is about to be replaced. It may refuse to start from the data on its disk, or learn that it
-    /// was removed.
-    /// </summary>
-    public bool IsGivenUp { get; set; }
+    /// <summary>Whether the replica is being replaced. On its old disk, it may learn that it was removed.</summary>
+    public bool IsGivenUp
+    {
+        get;
+        set => field = _mayBeRemoved = value;
+    }
 
     /// <summary>Whether the replica runs, and knows that it votes.</summary>
     public bool Votes => Running is { Members: { IsJoint: false } members } running
@@ -129,11 +133,13 @@ internal sealed class SimulatedReplica : ITransport
         }
     }
 
-    /// <summary>Damages the disk and crashes the process. The next process must not use damaged data.</summary>
+    /// <summary>
+    /// Damages the disk and crashes the process. The next one must refuse it or lose nothing, unless the power is cut.
+    /// </summary>
     public void Damage()
     {
         Disk.Damage(_cluster.Mix.MisdirectsWrites);
-        Audit.Forgive();
+        _isDamaged = true;
         Process.Crash();
     }
 
@@ -250,6 +256,7 @@ internal sealed class SimulatedReplica : ITransport
             Stopped = () => Process.Crash(),
         };
         Audit = new ReplicaAudit(Id, Disk, _cluster.Audit);
+        (_isDamaged, _mayBeRemoved) = (false, false);
     }
 
     private void Start()
@@ -275,12 +282,14 @@ internal sealed class SimulatedReplica : ITransport
             options.Window = new CommandWindow(CommandWindow.LeastBytes << (3 * random.Fork("window").Next(3)));
         if (_cluster.Mix.TrimsLogs)
             DrawMemoryLimits(options, random.Fork("trim"));
+        var disk = new DiskQueue(process.TimeProvider, DrawDiskLatency());
         var storage = new StorageOptions
         {
             SegmentBytes = _cluster.SegmentBytes,
             Random = random,
             Time = process.TimeProvider,
-            Scheduler = new DiskQueue(process.TimeProvider, DrawDiskLatency()),
+            Scheduler = disk,
+            Background = random.Fork("background").Chance(BackgroundChance) ? new BackgroundQueue(disk) : null,
         };
         try
         {
@@ -327,7 +336,9 @@ internal sealed class SimulatedReplica : ITransport
     private void OnFailed(Exception? failure)
     {
         if (failure is ProcessStoppedException or StorageException { Fault: StorageFault.Failed or StorageFault.Full }
-            || (IsGivenUp && failure is StorageException) || failure is InsufficientMemoryException)
+            or InsufficientMemoryException
+            || (_isDamaged && failure is StorageException { Fault: StorageFault.Damaged or StorageFault.Foreign })
+            || (_mayBeRemoved && failure is StorageException { Fault: StorageFault.Removed }))
             Process.Crash();
         else
             _cluster.Simulation.Fail($"{Process} has failed: {failure}");
@@ -349,7 +360,10 @@ internal sealed class SimulatedReplica : ITransport
     {
         if (Process != crashed)
             return; // The end of the faults has started it earlier.
-        if (Process.HasLostPower || (_nextStart?.LosesPower ?? _random.Chance(0.5)))
+        bool losesPower = Process.HasLostPower || (_nextStart?.LosesPower ?? _random.Chance(0.5));
+        if (losesPower && _isDamaged)
+            Audit.Forgive();
+        if (losesPower)
             Disk.CutPower();
         else
             Disk.Kill();

@@ -14,7 +14,7 @@ internal static class TrialProcess
     public const string Command = "trial";
 
     /// <summary>The programs that it needs besides those of the lab.</summary>
-    public static string[] Programs => ["unshare", "mount"];
+    public static string[] Programs => ["unshare", "mount", "gcc"];
 
     /// <summary>Starts one, prints what it prints, and returns its exit code.</summary>
     public static async Task<int> WatchAsync(Lab lab, DirectoryInfo folder, CancellationToken cancellationToken)

@@ -152,7 +152,7 @@ internal sealed class Lab : IAsyncDisposable
             return "only root can create network namespaces.";
         string? missing = programs.FirstOrDefault(
             static program => !Folders.Any(folder => File.Exists(Path.Combine(folder, program))));
-        return missing is null ? null : $"{missing} is missing (apt-get install keepalived iproute2 tshark).";
+        return missing is null ? null : $"{missing} is missing (apt-get install keepalived iproute2 tshark gcc).";
     }
 
     private static async Task<(int ExitCode, string Output, string Errors)> RunAsync(

@@ -9,16 +9,19 @@ public sealed class LateApplierTests
 {
     private TimeSpan _lag;
 
-    [Theory, InlineData(4), InlineData(8)]
-    public Task It_keeps_its_session_while_the_replica_applies_seconds_late(int seconds) =>
+    [Theory, InlineData(6), InlineData(8)]
+    public Task It_keeps_its_connection_while_the_replica_applies_seconds_late(int seconds) =>
         Simulation.RunAsync(1, async simulation =>
     {
         (MemberWorld world, CoordinationClient client) = await StartAsync(simulation);
         ICoordinationSession session = client.Session;
 
         _lag = TimeSpan.FromSeconds(seconds);
-        for (int i = 0; i < 10; i++)
-            await Task.WhenAll(client.SetAsync("/", "new"u8.ToArray()).AsTask(), world.PassAsync(11_000));
+        for (Task written = client.CreateAsync("/mine").AsTask(); !written.IsCompletedSuccessfully;)
+        {
+            await world.PassAsync(50);
+            Assert.Equal((ConnectionState.Connected, false), (client.State, written.IsFaulted));
+        }
 
         Assert.True(session.IsValid);
         await StopAsync(world, client);

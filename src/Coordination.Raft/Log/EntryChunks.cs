@@ -18,6 +18,9 @@ internal sealed class EntryChunks
     // All but the last are full.
     private List<Entry[]> _chunks = [];
 
+    // The size of the payloads that each chunk had when it became full. The last chunk has none.
+    private List<long> _payloads = [];
+
     // The number of entries that were removed from the first chunk. It has room for that many fewer.
     private int _skipped;
     private bool _mustCopy;
@@ -27,8 +30,8 @@ internal sealed class EntryChunks
     {
         Count = entries.Length;
         for (; entries.Length > ChunkLength; entries = entries[ChunkLength..])
-            _chunks.Add(entries[..ChunkLength].ToArray());
-        _chunks.Add(entries.ToArray());
+            AddChunk(entries[..ChunkLength].ToArray());
+        AddChunk(entries.ToArray());
     }
 
     public int Count { get; private set; }
@@ -46,7 +49,7 @@ internal sealed class EntryChunks
     {
         (int chunk, int offset) = Locate(Count);
         if (chunk == _chunks.Count)
-            _chunks.Add(new Entry[ChunkLength]);
+            AddChunk(new Entry[ChunkLength]);
         else if (_mustCopy || offset == _chunks[chunk].Length)
             Replace(chunk, _chunks[chunk].AsSpan(0, offset), Math.Max(LeastLength, 2 * offset));
         _mustCopy = false;
@@ -58,6 +61,7 @@ internal sealed class EntryChunks
     public void KeepFirst(int count)
     {
         int kept = Math.Min(_chunks.Count, Locate(count).Chunk + 1);
+        _payloads.RemoveRange(kept - 1, _chunks.Count - kept);
         _chunks.RemoveRange(kept, _chunks.Count - kept);
         (Count, _mustCopy) = (count, true);
     }
@@ -67,7 +71,9 @@ internal sealed class EntryChunks
     {
         (int chunk, int offset) = Locate(count);
         Entry[] first = chunk < _chunks.Count ? _chunks[chunk] : [];
-        _chunks.RemoveRange(1, Math.Min(chunk, _chunks.Count - 1));
+        int removed = Math.Min(chunk, _chunks.Count - 1);
+        _payloads.RemoveRange(0, removed);
+        _chunks.RemoveRange(1, removed);
         _skipped = _chunks.Count == 1 ? 0 : (count + _skipped) % ChunkLength;
         Count -= count;
         Replace(0, first.AsSpan(offset, Math.Min(Count, first.Length - offset)), first.Length);
@@ -92,12 +98,43 @@ internal sealed class EntryChunks
         return copy;
     }
 
+    /// <summary>Returns the size of the payloads of entries, in bytes. It reads at most two chunks.</summary>
+    public long PayloadOf(int at, int count)
+    {
+        long bytes = 0;
+        for (int end = at + count, together; at < end; at += together)
+        {
+            together = Math.Min(end - at, CountTogether(at));
+            bytes += together == ChunkLength && at + together < Count
+                ? _payloads[Locate(at).Chunk]
+                : PayloadOf(View(at, together).Span);
+        }
+
+        return bytes;
+    }
+
     public EntryChunks Clone()
     {
         _mustCopy = true;
         var clone = (EntryChunks)MemberwiseClone();
         clone._chunks = [.. _chunks];
+        clone._payloads = [.. _payloads];
         return clone;
+    }
+
+    private static long PayloadOf(ReadOnlySpan<Entry> entries)
+    {
+        long bytes = 0;
+        foreach (ref readonly Entry entry in entries)
+            bytes += entry.Payload.Length;
+        return bytes;
+    }
+
+    private void AddChunk(Entry[] chunk)
+    {
+        if (_chunks is [.., var full])
+            _payloads.Add(PayloadOf(full));
+        _chunks.Add(chunk);
     }
 
     private (int Chunk, int Offset) Locate(int at)

@@ -107,10 +107,9 @@ internal sealed class RaftLog
     /// <summary>The memory of the entries after one index and up to another, in bytes.</summary>
     public long BytesBetween(long after, long last)
     {
-        long bytes = 0;
-        for (long index = Math.Max(after, Start.Index) + 1; index <= last; index++)
-            bytes += this[index].Payload.Length + EntryBytes;
-        return bytes;
+        long first = Math.Max(after, Start.Index) + 1;
+        int count = (int)Math.Max(0, last - first + 1);
+        return _entries.PayloadOf(PlaceOf(first), count) + ((long)count * EntryBytes);
     }
 
     /// <summary>
@@ -120,9 +119,16 @@ internal sealed class RaftLog
     public long FindKept(long last, int mostEntries, long mostBytes)
     {
         long from = last;
-        while (from > Start.Index && last - from < mostEntries
-            && (mostBytes -= this[from].Payload.Length + EntryBytes) >= 0)
-            from--;
+        for (long least = Math.Max(Start.Index, last - mostEntries); least < from;)
+        {
+            long middle = least + ((from - least) / 2);
+            long bytes = BytesBetween(middle, from);
+            if (bytes <= mostBytes)
+                (from, mostBytes) = (middle, mostBytes - bytes);
+            else
+                least = middle + 1;
+        }
+
         return from;
     }
 

@@ -8,6 +8,8 @@ public sealed class EntryChunksTests
 {
     private const int Chunk = EntryChunks.ChunkLength;
 
+    private static readonly byte[] Payloads = new byte[997];
+
     private long _made;
 
     [Fact]
@@ -15,7 +17,7 @@ public sealed class EntryChunksTests
     {
         var random = new Random(seed);
         List<long> model = [.. Enumerable.Range(0, Draw(random, 2 * Chunk)).Select(_ => ++_made)];
-        var chunks = new EntryChunks([.. model.Select(index => new Entry(index, 1, EntryKind.Command, default))]);
+        var chunks = new EntryChunks([.. model.Select(EntryOf)]);
         var slices = new List<(ReadOnlyMemory<Entry> Slice, long[] Indexes)>();
         for (int step = 0; step < 40; step++)
         {
@@ -32,6 +34,7 @@ public sealed class EntryChunksTests
             int at = Draw(random, model.Count);
             int count = random.Next(2) == 0 ? chunks.CountTogether(at) : Draw(random, model.Count - at);
             slices.Add((chunks.Slice(at, count), [.. model[at..(at + count)]]));
+            Assert.Equal(model[at..(at + count)].Sum(index => index % Payloads.Length), chunks.PayloadOf(at, count));
             Assert.True(model.SequenceEqual(Enumerable.Range(0, chunks.Count).Select(i => chunks[i].Index)));
         }
 
@@ -54,6 +57,9 @@ public sealed class EntryChunksTests
 
         Assert.InRange(allocated, 0, 2 * 85_000);
     }
+
+    private static Entry EntryOf(long index) =>
+        new(index, 1, EntryKind.Command, Payloads.AsMemory(0, (int)(index % Payloads.Length)));
 
     // Often at the border of a chunk, or beside it.
     private static int Draw(Random random, int most) => Math.Clamp(
@@ -82,7 +88,7 @@ public sealed class EntryChunksTests
             default:
                 for (int left = Draw(random, 2 * Chunk); left > 0; left--)
                 {
-                    chunks.Add(new Entry(++_made, 1, EntryKind.Command, default));
+                    chunks.Add(EntryOf(++_made));
                     model.Add(_made);
                 }
 

@@ -10,6 +10,8 @@ public sealed class RaftLogTests
     [InlineData(10, 1_000_000, 90)]
     [InlineData(1_000, 1_000_000, 0)]
     [InlineData(1_000, 3_500, 97)]
+    [InlineData(1_000, 3_120, 97)]
+    [InlineData(1_000, 3_119, 98)]
     [InlineData(1_000, 0, 100)]
     public void It_keeps_so_many_entries_behind_a_snapshot_and_so_many_bytes(int entries, long bytes, long from)
     {

@@ -71,9 +71,6 @@ public sealed partial class CoordinationEnsemble
     /// <summary>Like <see cref="Suspend"/>. Returns false if the exclusion is not free in time.</summary>
     internal bool TrySuspend(TimeSpan longestWait) => TryChange(longestWait, static state => state.Suspend());
 
-    /// <summary>Disconnects all clients. They may come back at once.</summary>
-    internal void Disconnect() => Change(static state => state.Connections.CloseAll(CloseReason.Disconnected));
-
     /// <summary>See <see cref="ServingState.ServesUntil"/>.</summary>
     internal void ServeUntil(long timestamp) => Volatile.Write(ref _state.ServesUntil, timestamp);
 
@@ -124,9 +121,12 @@ public sealed partial class CoordinationEnsemble
     }
 
     /// <summary>Continues with another tree. Only while it is suspended, or if no client has seen more.</summary>
-    internal void Install(ZnodeTree tree) => Change(state =>
+    /// <param name="tree">The tree.</param>
+    /// <param name="disconnected">Called when all clients are gone, before any further command is made.</param>
+    internal void Install(ZnodeTree tree, Action? disconnected = null) => Change(state =>
     {
         state.Connections.CloseAll(CloseReason.Disconnected);
+        disconnected?.Invoke();
         state.Install(tree);
     });
 
@@ -138,7 +138,7 @@ public sealed partial class CoordinationEnsemble
     /// </summary>
     /// <param name="silenceOf">For how long a replica has been silent.</param>
     /// <param name="proposed">The sessions with an end that waits in the log. The call updates the set.</param>
-    /// <returns>The sessions whose end this call has proposed.</returns>
+    /// <returns>The sessions that this call has asked to end.</returns>
     internal List<SessionRecord> ExpireSessionsOf(
         Func<byte, TimeSpan> silenceOf, HashSet<(SessionId, int Attach)> proposed)
     {

@@ -35,11 +35,12 @@ internal sealed class ApplierActor(
     };
 
     private readonly List<ApplierMessage.Synced> _syncs = [];
-    private long _latestInstall;
     private bool _isOvertaken;
 
     /// <summary>The entries that wait for this actor.</summary>
     public required Backlog Backlog { get; init; }
+
+    public OvertakenCommands Overtaken { get; } = new();
 
     /// <summary>See <see cref="RaftReplicaOptions.Applied"/>.</summary>
     public Action<ClusterOrigin, Command>? Told { get; init; }
@@ -62,20 +63,13 @@ internal sealed class ApplierActor(
     /// <summary>The last applied entry. Another thread may see an index and a term of different moments.</summary>
     public LogPosition AppliedPosition => snapshots.Applied;
 
-    protected override bool MayBlock => Volatile.Read(ref _latestInstall) > Applied;
+    protected override bool MayBlock => Overtaken.LatestSnapshot > Applied;
 
-    /// <summary>
-    /// Disconnects all clients at once, and continues from a snapshot on the disk. Only one thread may call this.
-    /// </summary>
-    /// <returns>A number that no command of these clients exceeds.</returns>
-    public long GoOnFrom(LogPosition snapshot)
+    /// <summary>Continues from a snapshot on the disk. Only the core's thread may call this.</summary>
+    public void GoOnFrom(LogPosition snapshot)
     {
-        ActorThread.HandOn(); // The ensemble may be busy.
-        ensemble.Disconnect();
-        long last = log.LastNumber;
-        Volatile.Write(ref _latestInstall, snapshot.Index);
+        Overtaken.Begin(snapshot.Index);
         Post(new ApplierMessage.Install(snapshot));
-        return last;
     }
 
     /// <summary>Takes committed entries. Only the core's thread may call this.</summary>
@@ -116,9 +110,7 @@ internal sealed class ApplierActor(
         switch (message)
         {
             case ApplierMessage.Committed committed:
-                if (_isOvertaken)
-                    Leave(committed.Run.Own.Span);
-                else
+                if (!_isOvertaken) // Otherwise the run has no command for which a client waits.
                     Apply(committed.Run);
                 Backlog.Remove(committed.Bytes);
                 break;
@@ -215,14 +207,14 @@ internal sealed class ApplierActor(
             restored = snapshots.Load(position);
             _isOvertaken = false;
         }
-        catch (StorageException) when (position.Index < Volatile.Read(ref _latestInstall))
+        catch (StorageException) when (position.Index < Overtaken.LatestSnapshot)
         {
             _isOvertaken = true;
             return;
         }
 
         _decoded.TimeMs = restored.Tree.LastTimeMs;
-        ensemble.Install(restored.Tree);
+        ensemble.Install(restored.Tree, disconnected: () => Overtaken.End(position.Index, log.LastNumber));
         snapshots.OnInstalled(restored.Header);
         standing.OnInstalled();
         standing.OnTermApplied(position.Term);

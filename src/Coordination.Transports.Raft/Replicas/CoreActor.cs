@@ -51,7 +51,6 @@ internal sealed class CoreActor(
     private int _ticksSinceCommit;
     private bool _hasTicked;
     private long _lastAdded;
-    private long _lastDropped; // The commands up to this number came before a snapshot from the leader.
 
     /// <summary>
     /// The values for <c>mntr</c>. They are read while the core works, so they may be of different moments.
@@ -178,7 +177,7 @@ internal sealed class CoreActor(
 
     private void Add(in Proposed wanted)
     {
-        if (wanted.Number <= _lastDropped || wanted.IsAbandoned)
+        if (parts.Applier.Overtaken.Has(wanted.Number) || wanted.IsAbandoned)
         {
             Drop(wanted);
             return;
@@ -313,16 +312,13 @@ internal sealed class CoreActor(
         }
     }
 
-    /// <summary>
-    /// Drops all commands of this replica's clients, because some may be in the snapshot. Those that are still on their
-    /// way to this actor go too: a client may lose its last writes, but none between two others.
-    /// </summary>
+    /// <summary>Drops all commands of this replica's clients: see <see cref="OvertakenCommands"/>.</summary>
     private void Install(LogPosition snapshot)
     {
         parts.Applier.Post(_own.DropAll());
         Begin(snapshot.Term);
         exchanges.OnInstalled(snapshot.Index);
-        _lastDropped = parts.Applier.GoOnFrom(snapshot);
+        parts.Applier.GoOnFrom(snapshot);
     }
 
     /// <summary>

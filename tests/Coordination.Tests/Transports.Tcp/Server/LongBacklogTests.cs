@@ -55,7 +55,7 @@ public sealed class LongBacklogTests : IAsyncDisposable
     {
         await using RawClient client = await AskAsync();
 
-        _ensemble.Disconnect();
+        _ensemble.Suspend();
         _time.Advance(TimeSpan.FromSeconds(1));
         _time.Advance(TimeSpan.FromSeconds(1));
 
@@ -70,7 +70,7 @@ public sealed class LongBacklogTests : IAsyncDisposable
     {
         await using RawClient client = await AskAsync();
         ServerConnection connection = _server.Connections.Single();
-        _ensemble.Disconnect();
+        _ensemble.Suspend();
         Assert.Equal(TimeSpan.Zero, connection.OwesFor);
 
         _time.Advance(TimeSpan.FromSeconds(1));

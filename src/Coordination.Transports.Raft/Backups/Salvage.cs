@@ -39,8 +39,7 @@ internal static class Salvage
             RecoveredLog log = ReadLog(directory, newest.Index);
             if (!Overtakes(newest, log))
                 return (log.Last.Term, log.Last.Index);
-            if (newest.Term < log.Last.Term)
-                LoadOrRefuse(directory.Snapshots, newest); // It lowers the rank, so it must not be a stray file.
+            LoadOrRefuse(directory.Snapshots, newest); // It sets the rank, so it must not be a stray file.
             return (newest.Term, newest.Index);
         })!; // Not null: there are several.
     }

@@ -39,6 +39,32 @@ public sealed class DamagedSurvivorTests
     });
 
     [Fact]
+    public Task A_single_replica_that_refuses_its_oldest_segment_is_saved() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        var single = new ReplicaUnderTest(simulation)
+        {
+            Configure = static options => options.Snapshots = new SnapshotPolicy(Entries: 100),
+        };
+        await using (RunningReplica replica = single.Start())
+        {
+            await using CoordinationClient writer = await BackupWorld.ConnectAsync(simulation, replica);
+            for (int i = 0; i < 260; i++)
+                await writer.SetAsync("/", new byte[1_000]);
+        }
+
+        Damage(single.Disk, SegmentsOf(single.Disk)[0].Name, isDeleted: false);
+        Assert.Equal(StorageFault.Damaged, Assert.Throws<StorageException>(() => single.Start()).Fault);
+        var heir = new ReplicaUnderTest(simulation, life: 1);
+
+        Salvage.Fill(heir.Disk, single.Disk);
+
+        await using RunningReplica saved = heir.Start();
+        await using CoordinationClient reader = await BackupWorld.ConnectAsync(simulation, saved);
+        Assert.Equal(260, (await reader.ExistsAsync("/"))?.Version);
+    });
+
+    [Fact]
     public Task A_file_that_is_only_named_like_a_snapshot_lets_no_stale_survivor_win() =>
         Simulation.RunAsync(1, async simulation =>
     {

@@ -188,7 +188,7 @@ public sealed class SalvageTests
         await world.StopAllAsync();
         (SimulatedDisk survivor, SimulatedDisk empty) = (world.DiskOf(1), new ReplicaUnderTest(simulation).Disk);
         string name = world.DiskOf(2).SnapshotNames()[^1];
-        byte[] snapshot = Read(world.DiskOf(2), name);
+        byte[] snapshot = world.DiskOf(2).Files[name].Bytes;
         IStorage[] survivors = hasOther ? [other, survivor] : [survivor];
 
         survivor.Replace(name, snapshot);
@@ -271,17 +271,9 @@ public sealed class SalvageTests
     private static void CutNewestSegment(SimulatedDisk disk)
     {
         string name = SegmentName.Of(disk.List(SegmentName.Directory).Max(SegmentName.FirstBatch) ?? 0);
-        byte[] bytes = Read(disk, name);
+        byte[] bytes = disk.Files[name].Bytes;
         int end = bytes.AsSpan().LastIndexOfAnyExcept((byte)0);
         disk.Replace(name, bytes.AsSpan(0, (SegmentHeader.Size + end) / 2).ToArray());
-    }
-
-    private static byte[] Read(SimulatedDisk disk, string name)
-    {
-        using IStorageFile file = disk.Open(name)!; // Not null: it is listed.
-        byte[] bytes = new byte[file.Length];
-        file.Read(0, bytes);
-        return bytes;
     }
 
     private static LogPosition EndOf(SimulatedDisk disk)

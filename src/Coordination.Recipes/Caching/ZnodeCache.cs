@@ -148,7 +148,8 @@ public sealed partial class ZnodeCache : IAsyncDisposable
         {
             // Without a failure, the cache or its client was disposed, or the start was given up.
             Exception? failure = ClientEnd.FailureIn(over, _client);
-            Volatile.Write(ref _failure, failure ?? Failure);
+            if (failure is not null)
+                Volatile.Write(ref _failure, failure);
             _first.TrySetException(over);
             _newest.End(failure);
         }

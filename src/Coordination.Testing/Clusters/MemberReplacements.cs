@@ -42,7 +42,7 @@ internal sealed class MemberReplacements(
     private async Task ReplaceAsync(SimulatedReplica old)
     {
         simulation.Log($"replaces {old.Process}");
-        old.IsGivenUp = true;
+        old.GivenUp = old.Disk;
         if (random.Chance(DamageChance))
         {
             old.Damage();
@@ -50,7 +50,7 @@ internal sealed class MemberReplacements(
         }
 
         await (random.Chance(0.5) ? LetJoinAsync(old) : RemoveAndAddAsync(old)).ConfigureAwait(false);
-        old.IsGivenUp = false;
+        old.GivenUp = null;
         simulation.Log($"has replaced it by {old.Process}");
     }
 

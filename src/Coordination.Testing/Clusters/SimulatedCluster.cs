@@ -102,7 +102,7 @@ internal sealed class SimulatedCluster : IServers
             .Select(replica => replica.Running?.Ensemble).OfType<CoordinationEnsemble>(),
     ];
 
-    public bool IsComplete => _replicas.All(replica => replica is { Running: not null, IsGivenUp: false });
+    public bool IsComplete => _replicas.All(replica => replica is { Running: not null, GivenUp: null });
 
     public bool HasPendingCommands => _replicas.Any(replica => replica.Running is { HasPendingCommands: true });
 

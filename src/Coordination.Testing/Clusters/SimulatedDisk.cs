@@ -9,6 +9,10 @@ namespace Coordination.Testing;
 /// </summary>
 internal sealed class SimulatedDisk(SeededRandom random) : IStorage
 {
+    // Damage is most telling in the newest segment, and before the zeros at the end of a file.
+    private const double ChanceOfNewestSegment = 0.5;
+    private const double ChanceOfUsedPart = 0.75;
+
     private readonly SeededRandom _random = random;
     private readonly List<(string Directory, Action<Dictionary<string, SimulatedFile>> Apply)> _unsynced = [];
     private readonly Dictionary<string, SimulatedFile> _spares = []; // One for each directory.
@@ -227,13 +231,14 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
         if (files.Length == 0)
             return;
         string? newest = _files.Keys.Where(IsSegment).Max(StringComparer.Ordinal);
-        SimulatedFile damaged =
-            newest is not null && _random.Chance(0.5) ? _files[newest] : files[_random.Next(files.Length)];
+        SimulatedFile damaged = newest is not null && _random.Chance(ChanceOfNewestSegment)
+            ? _files[newest]
+            : files[_random.Next(files.Length)];
         int used = damaged.Bytes.AsSpan().LastIndexOfAnyExcept((byte)0) + 1;
         if (misdirects)
             damaged.Misdirect(_random);
         else
-            damaged.Flip(_random.Next(8 * (used > 0 && _random.Chance(0.75) ? used : damaged.Length)));
+            damaged.Flip(_random.Next(8 * (used > 0 && _random.Chance(ChanceOfUsedPart) ? used : damaged.Length)));
     }
 
     /// <summary>Another disk with the same files.</summary>

@@ -29,7 +29,6 @@ internal sealed class SimulatedReplica : ITransport
     private int _disks;
     private bool _autoJoin;
     private bool _isDamaged; // Of the present disk.
-    private bool _mayBeRemoved; // Only the disk that was given up may learn that.
     private RunningReplica? _running;
     private RunningReplica? _stopping; // The last that its owner has ended.
     private TimeSpan? _downtimeAfterStop; // Null unless a stop is under way and its fault still lasts.
@@ -66,12 +65,8 @@ internal sealed class SimulatedReplica : ITransport
     /// <summary>The running replica; null while the process is down.</summary>
     public RunningReplica? Running => Process.IsCrashed ? null : _running;
 
-    /// <summary>Whether the replica is being replaced. On its old disk, it may learn that it was removed.</summary>
-    public bool IsGivenUp
-    {
-        get;
-        set => field = _mayBeRemoved = value;
-    }
+    /// <summary>The old disk while the replica is being replaced. Only with it may it learn of its removal.</summary>
+    public SimulatedDisk? GivenUp { get; set; }
 
     /// <summary>Whether the replica runs, and knows that it votes.</summary>
     public bool Votes => Running is { Members: { IsJoint: false } members } running
@@ -256,7 +251,7 @@ internal sealed class SimulatedReplica : ITransport
             Stopped = () => Process.Crash(),
         };
         Audit = new ReplicaAudit(Id, Disk, _cluster.Audit);
-        (_isDamaged, _mayBeRemoved) = (false, false);
+        _isDamaged = false;
     }
 
     private void Start()
@@ -338,7 +333,7 @@ internal sealed class SimulatedReplica : ITransport
         if (failure is ProcessStoppedException or StorageException { Fault: StorageFault.Failed or StorageFault.Full }
             or InsufficientMemoryException
             || (_isDamaged && failure is StorageException { Fault: StorageFault.Damaged or StorageFault.Foreign })
-            || (_mayBeRemoved && failure is StorageException { Fault: StorageFault.Removed }))
+            || (Disk == GivenUp && failure is StorageException { Fault: StorageFault.Removed }))
             Process.Crash();
         else
             _cluster.Simulation.Fail($"{Process} has failed: {failure}");

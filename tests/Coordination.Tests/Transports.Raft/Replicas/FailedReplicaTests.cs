@@ -1,5 +1,6 @@
 using Coordination.Recipes;
 using Coordination.Recipes.Caching;
+using Coordination.Recipes.Containers;
 using Coordination.Recipes.Election;
 using Coordination.Testing;
 using Coordination.Tests.Transports.Raft.Backups;
@@ -45,6 +46,30 @@ public sealed class FailedReplicaTests
         Assert.Contains("has failed", ended.Message, StringComparison.Ordinal);
         Assert.Same(ended, cache.Failure);
         Assert.False(latch.IsLeader);
+    });
+
+    [Fact]
+    public Task Nor_do_the_streams_of_pools_and_containers() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new ReplicaUnderTest(simulation);
+        await using RunningReplica replica = world.Start();
+        await using CoordinationClient client = await BackupWorld.ConnectAsync(simulation, replica);
+        Task[] streams =
+        [
+            client.ResourcePool("/pool").WatchAsync().CountAsync().AsTask(),
+            client.Containers().WatchAsync().CountAsync().AsTask(),
+            client.ContainerRuns().WatchAsync().CountAsync().AsTask(),
+        ];
+        await simulation.TimeProvider.DelayAsync(TimeSpan.FromSeconds(1));
+        world.Disk.MakeReadOnly();
+
+        await Assert.ThrowsAsync<OutcomeUnknownException>(async () => await client.CreateAsync("/a"));
+
+        foreach (Task stream in streams)
+        {
+            var ended = await Assert.ThrowsAsync<ObjectDisposedException>(() => stream);
+            Assert.Contains("has failed", ended.Message, StringComparison.Ordinal);
+        }
     });
 
     [Fact]

@@ -8,6 +8,9 @@ namespace Coordination.Tests.Transports.Raft.Replicas;
 /// <summary>A member has ended after it received a snapshot, and before its log noted that.</summary>
 public sealed class LeftoverSnapshotTests
 {
+    private static readonly LogPosition Leftover = new(Index: 100, Term: 1);
+    private static readonly LogPosition Coming = new(Index: 300, Term: 1);
+
     [Theory]
     [InlineData(1_000_000, false)]
     [InlineData(2L << 30, true)]
@@ -46,17 +49,50 @@ public sealed class LeftoverSnapshotTests
         await world.StopAllAsync();
     });
 
+    [Theory]
+    [InlineData(50, false, false)]
+    [InlineData(100, true, true)]
+    [InlineData(200, false, true)]
+    [InlineData(200, true, false)]
+    public void It_is_no_leftover_once_the_log_may_rely_on_it(long index, bool isReceived, bool isKept)
+    {
+        var disk = new SimulatedDisk(new SeededRandom(1)) { FreeBytes = 1_000_000 };
+        SnapshotFiles files = StartWithLeftover(disk);
+
+        files.Create(new LogPosition(index, Term: 1), isReceived).Dispose();
+        files.MakeRoomFor(Coming);
+
+        Assert.Equal(isKept, files.List().Contains(Leftover));
+    }
+
+    [Theory]
+    [InlineData(1_000_000, false)]
+    [InlineData(2L << 30, true)]
+    public void Without_file_handles_the_room_alone_decides(long freeBytes, bool isKept)
+    {
+        var disk = new SimulatedDisk(new SeededRandom(1)) { FreeBytes = freeBytes };
+        SnapshotFiles files = StartWithLeftover(disk);
+        disk.LacksHandles = true;
+
+        files.MakeRoomFor(Coming);
+
+        Assert.Equal(isKept, disk.Files.ContainsKey(NameOf(Leftover)));
+    }
+
     private static LogPosition CopyNewestSnapshot(SimulatedDisk from, SimulatedDisk to)
     {
-        var files = new SnapshotFiles(from);
-        LogPosition position = files.List()[0];
-        using IReadableFile? source = files.Open(position);
-        Assert.NotNull(source);
-        byte[] bytes = new byte[source.Length];
-        source.Read(0, bytes);
-        using SnapshotFileWriter copy = new SnapshotFiles(to).Create(position, isReceived: true);
-        copy.Write(bytes);
-        copy.Commit();
+        LogPosition position = new SnapshotFiles(from).List()[0];
+        to.Replace(NameOf(position), from.Files[NameOf(position)].Bytes);
         return position;
     }
+
+    private static SnapshotFiles StartWithLeftover(SimulatedDisk disk)
+    {
+        disk.Replace(NameOf(Leftover), [1]);
+        var files = new SnapshotFiles(disk);
+        files.NoteLeftovers(new RecoveredLog(default, default, default, ArraySegment<Entry>.Empty, Warning: null));
+        return files;
+    }
+
+    private static string NameOf(LogPosition position) => $"snap/{PositionName.Of(position)}.snap";
 }

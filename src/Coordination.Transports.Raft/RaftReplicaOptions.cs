@@ -131,10 +131,12 @@ public sealed class RaftReplicaOptions : EnsembleOptions
     /// <summary>
     /// Whether the members are exactly those in <see cref="Peers"/>, and never change. If so, the replica refuses the
     /// directory of a cluster with other members. It only warns while its own log does not list it as a member. It
-    /// dials only the addresses in <see cref="Peers"/>. It adds and removes no member. To move a member, restart all
-    /// members with its new address. To replace a member whose directory is lost, first restart the others without this
-    /// option. Default: false.
+    /// dials only the addresses in <see cref="Peers"/>. It adds and removes no member. Default: false.
     /// </summary>
+    /// <remarks>
+    /// To move a member, restart all members with its new address. To replace a member whose directory is lost, first
+    /// restart the others without this option.
+    /// </remarks>
     public bool FixedPeers { get; set; }
 
     /// <summary>

@@ -12,9 +12,6 @@ internal sealed class DirectProof(
     SessionMachine machine, CurrentConnection current, RequestPipe pipe, TimeProvider clock,
     IReadOnlyList<ITransport> transports)
 {
-    // A replica gives receipts for as long.
-    private const int MostTimeouts = 5;
-
     // Only transports of this library. Another may pass the question on, and still have a connection that is stuck.
     private readonly bool _isOnlyServer = transports is [IExplainedTransport];
 
@@ -34,7 +31,8 @@ internal sealed class DirectProof(
     public void AskIfSilent(long now)
     {
         if (_isOnlyServer && machine.IsSilent(now) && pipe.Unanswered is [var oldest, ..]
-            && clock.GetElapsedTime(oldest.SentAt, now).TotalMilliseconds / MostTimeouts < machine.Granted.TimeoutMs)
+            && clock.GetElapsedTime(oldest.SentAt, now).TotalMilliseconds / LateAnswers.MostTimeouts
+                < machine.Granted.TimeoutMs)
             Ask(now);
     }
 

@@ -1,3 +1,5 @@
+using Coordination.Internal;
+
 namespace Coordination.Ensemble.Connections;
 
 /// <summary>Gives receipts for pings that wait behind other requests. Guarded by the ensemble's exclusion.</summary>
@@ -9,11 +11,10 @@ namespace Coordination.Ensemble.Connections;
 /// </remarks>
 internal sealed class WaitingPings(ServingState state)
 {
-    /// <summary>
-    /// The most receipts between two answers. A client pings six times in its time-out, so it tries another replica
-    /// after five time-outs.
-    /// </summary>
-    public const int MostReceipts = 30;
+    /// <summary>The most receipts between two answers.</summary>
+    public const int MostReceipts = LateAnswers.MostTimeouts * PingsPerTimeout;
+
+    private const int PingsPerTimeout = 6; // Of this library's client.
 
     // A client has one heartbeat on its way, so the newest ping of each connection is enough.
     private readonly Dictionary<EnsembleConnection, int> _xids = [];

@@ -11,6 +11,7 @@ namespace Coordination.Tree.Znodes;
 internal struct ChildEntries
 {
     private const int SmallestCapacity = 4;
+    private const uint GoldenRatio = 0x9E3779B1; // Of 2^32. Its multiples spread neighbours evenly.
 
     /// <summary>With random hashes, an insertion hardly ever passes this many entries.</summary>
     private const int MostSteps = 1_024;
@@ -25,6 +26,10 @@ internal struct ChildEntries
     // The length of the array. With it a search need not wait for the beginning of the array before it asks the memory
     // for its entry.
     private int _capacity;
+
+    // An odd factor for the hashes. Clients delete children in the order of a listing, so the remaining ones lie side
+    // by side. A smaller table with the same order would crowd them, and each further deletion would pass them all.
+    private uint _spread = 1;
 
     private readonly bool _isPart;
 
@@ -145,8 +150,9 @@ internal struct ChildEntries
         ulong[] entries = _entries;
         CloseHole(entries, IndexOf(entry));
         Count--;
-        if (entries.Length > SmallestCapacity && Count * 5 < entries.Length)
-            Resize(Math.Max(SmallestCapacity, Count * 2));
+        if (entries.Length <= SmallestCapacity || Count * 5 >= entries.Length)
+            return;
+        Resize(Math.Max(SmallestCapacity, Count * 2), unchecked(_spread * GoldenRatio));
     }
 
     /// <summary>Copies the addresses of all children, in no particular order.</summary>
@@ -175,7 +181,7 @@ internal struct ChildEntries
 
     // Later entries move into the free place, unless that is before the start of their search. So the table needs no
     // marks for removed entries, which would slow down searches.
-    private static void CloseHole(ulong[] entries, int hole)
+    private readonly void CloseHole(ulong[] entries, int hole)
     {
         int i = hole;
         while (true)
@@ -202,12 +208,13 @@ internal struct ChildEntries
         // At most 4 of 5 entries are used, so searches are short and always end at a free entry.
         // A part grows in larger steps: that takes 3 % off a creation, for 2 more bytes per child.
         if ((Count + 1) * 5L > _entries.Length * 4L)
-            Resize(_entries.Length + Math.Max(_isPart ? _entries.Length : _entries.Length / 2, 2));
+            Resize(_entries.Length + Math.Max(_isPart ? _entries.Length : _entries.Length / 2, 2), _spread);
     }
 
-    private void Resize(int capacity)
+    private void Resize(int capacity, uint spread)
     {
         ulong[] entries = LastingArrays.Allocate<ulong>(capacity, _isPart);
+        _spread = spread;
         foreach (ulong entry in _entries)
         {
             if (entry != 0)
@@ -232,7 +239,8 @@ internal struct ChildEntries
 
     // Maps the hash to the capacity by a multiplication, so the capacity need not be a power of two.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static int Home(uint tag, int capacity) => (int)(((ulong)tag * (uint)capacity) >> 32);
+    private readonly int Home(uint tag, int capacity) =>
+        (int)(((ulong)unchecked(tag * _spread) * (uint)capacity) >> 32);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static int Next(int i, int capacity) => i + 1 == capacity ? 0 : i + 1;

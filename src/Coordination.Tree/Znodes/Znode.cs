@@ -255,6 +255,8 @@ internal readonly struct Znode
     /// <summary>Returns the znode after a change of its ACL.</summary>
     public Znode WithAcl(int aclId, int aversion)
     {
+        if (aclId == AclId) // A copy would not count in CapturedRecords, although an image keeps the original.
+            return With(Extended with { Aversion = aversion });
         Znode copy = CopyTo(RecordPlace.Own(RecordBytes));
         copy.Header.AclId = aclId;
         return copy.With(copy.Extended with { Aversion = aversion });

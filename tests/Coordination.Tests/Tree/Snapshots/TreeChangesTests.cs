@@ -196,6 +196,21 @@ public sealed class TreeChangesTests
     });
 
     [Fact]
+    public void Setting_the_same_ACL_again_copies_no_data()
+    {
+        Orderer tree = Fill(10);
+        tree.Set("/a/9", new string('x', 100_000));
+        TreeImage before = tree.Tree.Capture();
+        var digest = tree.Tree.Digest;
+
+        long allocated = Allocations.Once(() => tree.Apply(new SetAclRequest("/a/9", Acl.Open, AclVersion: -1)));
+
+        Assert.InRange(allocated, 0, 50_000);
+        Assert.NotEqual(digest, tree.Tree.Digest);
+        Assert.Equal(digest, Read(Write(before)).Digest);
+    }
+
+    [Fact]
     public void A_record_counts_as_outlived_once_for_each_image_that_had_it()
     {
         Orderer tree = Fill(10);

@@ -136,6 +136,19 @@ public sealed class ChildTableTests
         }
     });
 
+    [Fact]
+    public void Removal_in_the_order_of_a_listing_crowds_no_entries()
+    {
+        var entries = new ChildEntries(children: 0);
+        for (int slot = 1; slot <= Many; slot++)
+            entries.Add(ChildEntries.EntryOf(HashOf($"{slot}", collide: false), ZnodeAddress.OfSlot(slot)));
+
+        foreach (ulong listed in entries.Entries.ToArray().Where(entry => entry != 0))
+            entries.Remove(listed);
+
+        Assert.Equal((0, false), (entries.Count, entries.IsCrowded));
+    }
+
     private static bool Agree(ChildTable table, ZnodeAddresses znodes, Dictionary<string, int> model, bool collide)
     {
         return model.Values.Order().SequenceEqual(SlotsIn(table))

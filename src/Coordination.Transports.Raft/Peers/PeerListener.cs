@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Coordination.Ensemble.Internal;
 using Coordination.Internal;
 using Coordination.Transports.Raft.Replicas;
 using Coordination.Transports.Raft.Storage;
@@ -65,6 +66,7 @@ internal sealed class PeerListener : IDisposable
     private void Listen()
     {
         using SharedThread.Marking shared = SharedThread.MarkForNow();
+        var failures = new RareLine(_links.Time, RareLine.Usual);
         while (!_isOver)
         {
             try
@@ -83,7 +85,8 @@ internal sealed class PeerListener : IDisposable
             {
                 if (_isOver)
                     return;
-                PeerLog.NotAccepted(_links.Logger, _self, error.Message);
+                if (failures.IsDue(out _))
+                    PeerLog.NotAccepted(_links.Logger, _self, error.Message);
                 _ended.Wait(Pause); // Perhaps no handles are left. Without a pause the loop would spin.
             }
         }

@@ -17,7 +17,6 @@ internal sealed class PeerSecurity
     private readonly byte[] _secret; // The key of the own proofs; empty for none.
     private readonly byte[]? _accepted; // A second key of the others' proofs. If it is empty, they need no secret.
     private readonly PeerTlsOptions? _dialling;
-    private readonly PeerTlsOptions? _listening;
     private readonly bool _acceptsPlain;
 
     public PeerSecurity(RaftReplicaOptions options)
@@ -30,10 +29,13 @@ internal sealed class PeerSecurity
             { AcceptedPeerSecret: { Length: > 0 } second } => (secret, Encoding.UTF8.GetBytes(second)),
             _ => (secret, (byte[]?)null),
         };
-        _listening = options.PeerTls;
-        _dialling = options.PeerRollout == PeerRollout.AcceptTls ? null : options.PeerTls;
+        Tls = options.PeerTls is { } tls ? LimitWaitsFor(tls) : null;
+        _dialling = options.PeerRollout == PeerRollout.AcceptTls ? null : Tls;
         _acceptsPlain = options is { PeerTls: null } or { PeerRollout: PeerRollout.AcceptTls or PeerRollout.UseTls };
     }
+
+    /// <summary>The options of TLS, whose functions throw if they hang; null without TLS.</summary>
+    public PeerTlsOptions? Tls { get; }
 
     /// <summary>Whether neither a secret nor TLS is required. Any program can then act as a replica.</summary>
     public bool IsNone => _acceptsPlain && (_secret is [] || _accepted is []);
@@ -75,7 +77,7 @@ internal sealed class PeerSecurity
     public Stream Accept(Socket socket, PeerHello self, out PeerHello peer)
     {
         Stream stream = new NetworkStream(socket, ownsSocket: true);
-        if (_listening is { } tls && (!_acceptsPlain || BeginsWithTls(socket)))
+        if (Tls is { } tls && (!_acceptsPlain || BeginsWithTls(socket)))
             stream = Secure(stream, secured => secured.AuthenticateAsServer(OptionsFor(tls)));
         try
         {
@@ -90,6 +92,15 @@ internal sealed class PeerSecurity
 
     /// <summary>The other side's certificate on a stream from <see cref="Accept"/>; null without TLS.</summary>
     public static byte[]? CertificateOf(Stream stream) => (stream as SslStream)?.RemoteCertificate?.GetRawCertData();
+
+    private static PeerTlsOptions LimitWaitsFor(PeerTlsOptions tls) => new()
+    {
+        Certificate = new SharedCall<X509Certificate2>(
+            "PeerTls.Certificate", tls.Certificate, PeerOutage.Patience).Invoke,
+        Authorities = new SharedCall<X509Certificate2Collection>(
+            "PeerTls.Authorities", tls.Authorities, PeerOutage.Patience).Invoke,
+        TargetHost = tls.TargetHost,
+    };
 
     private static bool BeginsWithTls(Socket socket)
     {

@@ -92,7 +92,7 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
         }
 
         _listener.Start();
-        if (options.PeerTls is { } tls)
+        if (security.Tls is { } tls)
             _certificates = new CertificateWatch(_self, tls, options.TimeProvider, logger);
     }
 

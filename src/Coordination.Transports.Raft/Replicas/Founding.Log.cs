@@ -38,7 +38,8 @@ internal sealed partial class Founding
             LogLevel.Warning,
             "Replica {Self} waits: it has restored or imported data for a new cluster, but replica {Member} runs an "
             + "existing one. To join that cluster and keep the cluster's data, start this replica with an empty "
-            + "directory. To replace the cluster's data, stop all its members, and fill their directories alike.")]
+            + "directory. To replace the cluster's data, stop all its members, move their directories away, and fill "
+            + "empty ones alike.")]
         public static partial void HasOtherData(ILogger logger, byte self, byte member);
     }
 }

@@ -117,12 +117,15 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
     private void Greet()
     {
         if (_isOver)
-        {
             Dispose(); // The founding ended before the owner could dispose of it.
-            return;
-        }
+        else if (_discovery is null)
+            Greet([]);
+        else
+            _discovery.WithFound(Greet); // No agreement must reach a founder through an answer that was not considered.
+    }
 
-        IReadOnlyList<RaftPeer> found = Discovered;
+    private void Greet(IReadOnlyList<RaftPeer> found)
+    {
         Membership? cluster;
         PeerMessage.Greeting greeting;
         lock (_gate)

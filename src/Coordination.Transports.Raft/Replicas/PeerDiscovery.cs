@@ -47,6 +47,13 @@ internal sealed partial class PeerDiscovery : IDisposable
     public static PeerDiscovery? Start(RaftReplicaOptions options, IPeers peers) =>
         options.FindPeers is { } find ? new PeerDiscovery(options, find, peers) : null;
 
+    /// <summary>Passes <see cref="Found"/>. The connections learn of no later answer during the call.</summary>
+    public void WithFound(Action<IReadOnlyList<RaftPeer>> use)
+    {
+        lock (_gate)
+            use(_found);
+    }
+
     /// <summary>Cancels a pending call, and does not wait for it.</summary>
     public void Dispose()
     {

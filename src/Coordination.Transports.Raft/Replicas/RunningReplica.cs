@@ -217,6 +217,7 @@ internal sealed partial class RunningReplica : IAsyncDisposable
 
     private void Join(Guid cluster, Membership members)
     {
+        using IDisposable watch = StartWatch.Begin(_options);
         _founding?.Dispose();
         RecoveredLog recovered = Founders.Join(_directory, ref _log, cluster, members, _tree);
         (_tree, _founding) = (null, null); // Each holds a whole tree, and the parts load their own.

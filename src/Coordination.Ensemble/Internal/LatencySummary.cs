@@ -14,6 +14,14 @@ internal sealed record LatencySummary(long Count, double Sum, long Least, long M
     /// <summary>The mean; 0 if there is none.</summary>
     public double Mean => Count == 0 ? 0 : Sum / Count;
 
+    /// <summary>The durations that were added after an earlier reading. The extremes stay those of all.</summary>
+    public LatencySummary Since(LatencySummary earlier)
+    {
+        long[] buckets = [.. Buckets.Select((count, i) => Math.Max(0, count - earlier.Buckets.ElementAtOrDefault(i)))];
+        long added = buckets.Sum(static count => count);
+        return added == 0 ? Empty : this with { Count = added, Sum = Sum - earlier.Sum, Buckets = buckets };
+    }
+
     /// <summary>The duration that a share of them does not exceed. The share is from 0 to 1.</summary>
     public long Percentile(double share)
     {

@@ -59,7 +59,7 @@ internal sealed class CoreActor(
     [
         new("raft_term", core.Term), new("raft_leader", core.Leader),
         new("raft_commit", core.Commit), new("raft_stable", core.Stable),
-        new("raft_applied", parts.Applier.Applied), new("raft_feature_level", levels.InForce),
+        new("raft_applied", parts.Applier.Applied), new("raft_feature_level", FeatureLevels.LevelOf(core.Members)),
         new("quorum_size", core.Members.Voters.Length),
         .. core.Role == RaftRole.Leader ? exchanges.Figures(core, _syncs.Count) : [],
     ];

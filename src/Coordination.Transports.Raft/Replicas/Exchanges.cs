@@ -55,7 +55,10 @@ internal sealed class Exchanges(
     private int _ticks = TicksBetweenFollowers - 1; // So the links are connected before the replica serves.
     private long _seen;
     private long _leastApplied;
-    private long _due; // An index that was committed one or two patiences ago. A synced follower has stored it.
+
+    // The index that was to be committed next one or two patiences ago, or else the last one. A synced follower has
+    // stored it. The commit index itself would stand still while the disks of a majority hang.
+    private long _due;
     private (long At, long Index) _nextDue;
     private long? _missed; // The commit index of the first proof since the replica has stopped serving.
     private long _nextYield;
@@ -80,7 +83,7 @@ internal sealed class Exchanges(
         while (now - _history.Peek().At > LongestLag * _patience)
             _leastApplied = Math.Max(_leastApplied, _history.Dequeue().Seen);
         if (now - _nextDue.At >= _patience)
-            (_due, _nextDue) = (_nextDue.Index, (now, core.Commit));
+            (_due, _nextDue) = (_nextDue.Index, (now, Math.Min(core.LastIndex, core.Commit + 1)));
         _isEnsembleBusy = false;
         Settle();
         if (IsLongUnproven && !PlantedBugs.IsOn(PlantedBugs.ServesUnproven))

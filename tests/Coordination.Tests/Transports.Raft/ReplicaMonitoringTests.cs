@@ -106,6 +106,24 @@ public sealed class ReplicaMonitoringTests : IDisposable
     }
 
     [Fact]
+    public async Task An_observer_that_has_ended_is_not_synced()
+    {
+        RaftPeer[] peers = LoopbackMembers.Make(2);
+        peers[1] = peers[1] with { IsObserver = true };
+        RaftReplica[] replicas = Start(peers);
+        await using RaftReplica leader = replicas[0], observer = replicas[1];
+        await using CoordinationServer server = Serve(leader);
+        (await AskUntilAsync(server, "observers", static answer => SyncedIn(answer) == 1)).Dispose();
+
+        await observer.DisposeAsync();
+
+        using JsonDocument later = await AskUntilAsync(server, "observers", static answer => SyncedIn(answer) == 0);
+        Assert.Equal(1, later.RootElement.GetProperty("observers").GetArrayLength());
+
+        static int SyncedIn(JsonElement answer) => answer.GetProperty("synced_observers").GetInt32();
+    }
+
+    [Fact]
     public async Task A_founder_that_waits_for_the_others_tells_mntr_and_Prometheus_that_it_does_not_serve()
     {
         await using RaftReplica replica =
@@ -113,7 +131,9 @@ public sealed class ReplicaMonitoringTests : IDisposable
         await using CoordinationServer server = Serve(replica);
 
         Assert.Equal("0", (await RawClient.ReadFiguresAsync(server.EndPoint))["zk_raft_serving"]);
-        Assert.Contains("\nraft_serving 0\n", PrometheusText.Make(server), StringComparison.Ordinal);
+        Assert.Contains("\nraft_serving 0\n", new PrometheusText(server).Make(), StringComparison.Ordinal);
+        using JsonDocument leader = await AskAsync(server, "leader");
+        Assert.Equal(0, leader.RootElement.GetProperty("leader_id").GetInt32());
     }
 
     private RaftReplica[] Start(RaftPeer[] peers) =>

@@ -30,7 +30,7 @@ public sealed partial class AdminServer : IAsyncDisposable
     private readonly CoordinationServer _server;
     private readonly ILogger _logger;
     private readonly Socket _listener;
-    private readonly GuardedCommands _guarded;
+    private readonly AdminRoutes _routes;
     private readonly RareLine _failures;
     private readonly Task _accepting;
 
@@ -41,7 +41,7 @@ public sealed partial class AdminServer : IAsyncDisposable
         _listener = Listening.Listen(new IPEndPoint(IPAddress.Loopback, port));
         EndPoint = (IPEndPoint)_listener.LocalEndPoint!; // Not null: it is bound.
         Log.Listening(_logger, EndPoint);
-        _guarded = new GuardedCommands(server);
+        _routes = new AdminRoutes(server);
         _failures = new RareLine(server.Options.TimeProvider, RareLine.Usual);
         _accepting = new AcceptLoop(
             _listener,
@@ -109,7 +109,7 @@ public sealed partial class AdminServer : IAsyncDisposable
             using var late = new CancellationTokenSource(Patience, _server.Options.TimeProvider);
             HttpRequest? request = await HttpReader.ReadAsync(socket, late.Token).ConfigureAwait(false);
             await ToThreadPool();
-            HttpAnswer answer = AdminRoutes.Answer(request, _server, _guarded);
+            HttpAnswer answer = _routes.Answer(request);
             await SendAsync(socket, answer, hasBody: request?.Head.Method != "HEAD").ConfigureAwait(false);
             socket.Shutdown(SocketShutdown.Send);
             if (request is { HasUnread: true })

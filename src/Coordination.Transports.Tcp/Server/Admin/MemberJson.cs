@@ -14,7 +14,7 @@ internal static class MemberJson
     {
         int self = server.Ensemble.Options.Replica;
         IReadOnlyList<MemberView> members = MemberView.ListOf(server);
-        int leader = members.Count == 0 ? self : LeaderOf(server);
+        int leader = members.Count == 0 && server.Ensemble.Mode is not null ? self : FigureOf(server, "raft_leader");
         json.WriteBoolean("is_leader", server.Ensemble.Mode is Leading or "standalone");
         json.WriteNumber("leader_id", leader);
         json.WriteString("leader_ip", members.FirstOrDefault(member => member.Id == leader)?.Address ?? "");
@@ -36,13 +36,15 @@ internal static class MemberJson
         json.WriteEndObject();
     }
 
-    /// <summary>The members that do not vote. Only a leader reports them, as in ZooKeeper.</summary>
+    /// <summary>
+    /// The members that do not vote, and how many of them are connected. Only a leader reports them, as in ZooKeeper.
+    /// </summary>
     public static void WriteObservers(Utf8JsonWriter json, CoordinationServer server)
     {
         MemberView[] observers = server.Ensemble.Mode == Leading
             ? [.. MemberView.ListOf(server).Where(member => !member.IsVoter)]
             : [];
-        json.WriteNumber("synced_observers", observers.Length);
+        json.WriteNumber("synced_observers", observers is [] ? 0 : FigureOf(server, "synced_observers"));
         json.WriteStartArray("observers");
         foreach (MemberView observer in observers)
         {
@@ -78,8 +80,8 @@ internal static class MemberJson
         json.WriteString("zabstate", server.Ensemble.Mode is null ? "election" : "broadcast");
     }
 
-    private static int LeaderOf(CoordinationServer server) => (int)server.Ensemble.ReplicaFigures()
-        .FirstOrDefault(static figure => figure.Key == "raft_leader").Value;
+    private static int FigureOf(CoordinationServer server, string name) =>
+        (int)server.Ensemble.ReplicaFigures().FirstOrDefault(figure => figure.Key == name).Value;
 
     private static void WriteOne(Utf8JsonWriter json, string name, string value)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
 using Coordination.Transports.Tcp.Server.FourLetterWords;
@@ -8,11 +9,13 @@ namespace Coordination.Transports.Tcp.Server.Admin;
 /// The metrics of <c>mntr</c> in Prometheus' text format, with the names that ZooKeeper's Prometheus provider uses; and
 /// the memory metrics of the runtime, for which <c>mntr</c> has no names.
 /// </summary>
-internal static class PrometheusText
+internal sealed class PrometheusText(CoordinationServer server)
 {
     private static readonly double[] Quantiles = [0.5, 0.9, 0.95, 0.99, 0.999];
 
-    public static string Make(CoordinationServer server)
+    private readonly ConcurrentDictionary<string, RecentLatencies> _recent = [];
+
+    public string Make()
     {
         var text = new StringBuilder();
         foreach (Metric metric in MonitorReport.Single(server).Concat(RuntimeMetrics.All()).Where(one => one.IsNumber))
@@ -27,13 +30,15 @@ internal static class PrometheusText
         return text.ToString();
     }
 
-    private static void AppendSummary(StringBuilder text, LatencyReport kind)
+    private void AppendSummary(StringBuilder text, LatencyReport kind)
     {
+        RecentLatencies window = _recent.GetOrAdd(kind.Name, _ => new RecentLatencies(server.Options.TimeProvider));
+        LatencyReport recent = kind with { Times = window.Take(kind.Times) };
         text.Append(CultureInfo.InvariantCulture, $"# TYPE {kind.Name} summary\n");
         foreach (double share in Quantiles)
         {
             text.Append(
-                CultureInfo.InvariantCulture, $"{kind.Name}{{quantile=\"{share}\"}} {kind.Percentile(share)}\n");
+                CultureInfo.InvariantCulture, $"{kind.Name}{{quantile=\"{share}\"}} {recent.Percentile(share)}\n");
         }
 
         text.Append(CultureInfo.InvariantCulture, $"{kind.Name}_sum {kind.Sum}\n{kind.Name}_count {kind.Count}\n");

@@ -52,6 +52,22 @@ public sealed class FeatureLevelTests
     });
 
     [Fact]
+    public Task A_member_without_a_majority_shows_the_level_that_its_directory_needs() =>
+        Simulation.RunAsync(1, async simulation =>
+    {
+        MemberWorld world = await FoundAsync(simulation, level: 1);
+        for (byte id = 1; id <= 3; id++)
+            await RestartAsync(world, id, level: 2);
+        await world.StopAllAsync();
+
+        world.Start(1, 1, 2, 3);
+        await world.PassAsync(1_000);
+
+        Assert.Equal(2, LevelOf(world, 1));
+        await world.StopAllAsync();
+    });
+
+    [Fact]
     public Task A_member_that_has_gone_silent_can_come_back_with_the_older_version() =>
         Simulation.SweepAsync(5, async simulation =>
     {

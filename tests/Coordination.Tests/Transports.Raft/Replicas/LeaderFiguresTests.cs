@@ -48,6 +48,24 @@ public sealed class LeaderFiguresTests
         await world.StopAllAsync();
     });
 
+    [Fact]
+    public Task None_is_synced_if_none_stores_anything() => Simulation.RunAsync(1, async simulation =>
+    {
+        var world = new MemberWorld(simulation);
+        await world.StartThreeAsync();
+        await world.PassAsync(1_000);
+        byte leader = world.Leader;
+        world.Network.Loses = static (_, message) => message is PeerMessage.Core { Message: AppendRequest };
+
+        Task written = world.WriteAsync(1);
+        await world.PassAsync(2_200);
+
+        Assert.Equal(["learners 2", "synced_followers 0", "synced_observers 0"], FollowersOf(world, leader));
+        world.Network.Loses = static (_, _) => false;
+        await written;
+        await world.StopAllAsync();
+    });
+
     private static IEnumerable<string> FollowersOf(MemberWorld world, byte id) =>
         from figure in world.Replicas[id].Ensemble.ReplicaFigures()
         where figure.Key is "learners" or "synced_followers" or "synced_observers"

@@ -10,7 +10,7 @@ internal static class Help
 
           --client-port P                    port for clients, 0 for a free one                       (2181)
           --data DIR                         directory that everything is kept in, made if need be    (none)
-          --id N, --peers 1=HOST:PORT,…      one of several replicas; needs --data. --peers is the same on each
+          --id N, --peers 1=HOST:PORT,…      replica 1 to 7 of several; needs --data. --peers is the same on each
           --peer-secret-file F               what replicas prove themselves by                        (none)
           --accepted-peer-secret-file F      a second secret, accepted while the secret is changed    (none)
           --peer-tls-cert PEM, --peer-tls-key PEM, --peer-tls-ca PEM

@@ -120,7 +120,8 @@ public sealed class RaftReplica : IAsyncDisposable
         {
             throw new StorageException(error.Fault,
                 $"{error.Message} If the damaged directory cannot be mended, replace this member of its cluster. "
-                + "Without other members, salvage it. If that is refused, restore a backup into another directory.",
+                + "Without other members, salvage the directory. "
+                + "If that is refused, restore a backup into another directory.",
                 error);
         }
     }

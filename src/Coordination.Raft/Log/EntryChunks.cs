@@ -101,6 +101,7 @@ internal sealed class EntryChunks
     /// <summary>Returns the size of the payloads of entries, in bytes. It reads at most two chunks.</summary>
     public long PayloadOf(int at, int count)
     {
+        RaftInvariantException.Require(count == 0 || at + count <= Count, "Only entries of the log have a size.");
         long bytes = 0;
         for (int end = at + count, together; at < end; at += together)
         {

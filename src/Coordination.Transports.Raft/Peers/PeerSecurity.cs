@@ -29,7 +29,7 @@ internal sealed class PeerSecurity
             { AcceptedPeerSecret: { Length: > 0 } second } => (secret, Encoding.UTF8.GetBytes(second)),
             _ => (secret, (byte[]?)null),
         };
-        Tls = options.PeerTls is { } tls ? LimitWaitsFor(tls) : null;
+        Tls = options.PeerTls is { } tls ? LimitWaitsFor(tls, options.TimeProvider) : null;
         _dialling = options.PeerRollout == PeerRollout.AcceptTls ? null : Tls;
         _acceptsPlain = options is { PeerTls: null } or { PeerRollout: PeerRollout.AcceptTls or PeerRollout.UseTls };
     }
@@ -93,12 +93,12 @@ internal sealed class PeerSecurity
     /// <summary>The other side's certificate on a stream from <see cref="Accept"/>; null without TLS.</summary>
     public static byte[]? CertificateOf(Stream stream) => (stream as SslStream)?.RemoteCertificate?.GetRawCertData();
 
-    private static PeerTlsOptions LimitWaitsFor(PeerTlsOptions tls) => new()
+    private static PeerTlsOptions LimitWaitsFor(PeerTlsOptions tls, TimeProvider time) => new()
     {
         Certificate = new SharedCall<X509Certificate2>(
-            "PeerTls.Certificate", tls.Certificate, PeerOutage.Patience).Invoke,
+            "PeerTls.Certificate", tls.Certificate, PeerOutage.Patience, time).Invoke,
         Authorities = new SharedCall<X509Certificate2Collection>(
-            "PeerTls.Authorities", tls.Authorities, PeerOutage.Patience).Invoke,
+            "PeerTls.Authorities", tls.Authorities, PeerOutage.Patience, time).Invoke,
         TargetHost = tls.TargetHost,
     };
 

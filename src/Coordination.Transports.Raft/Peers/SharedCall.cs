@@ -4,32 +4,40 @@ using Coordination.Work;
 namespace Coordination.Transports.Raft.Peers;
 
 /// <summary>
-/// A function of the application that may hang. Callers share one call at a time, and wait for it only for a while. So
-/// it keeps one thread at most, however often the other members dial.
+/// A function of the application that may hang. Callers share one call, and wait for it only for a while. A call that
+/// hangs is replaced, each time after twice as long. So it keeps few threads, however often the other members dial.
 /// </summary>
 /// <param name="name">The name of the function, for the message.</param>
 /// <param name="function">The function.</param>
-/// <param name="patience">How long a caller waits.</param>
-internal sealed class SharedCall<T>(string name, Func<T> function, TimeSpan patience)
+/// <param name="patience">How long a caller waits, and how long the first call that hangs is kept.</param>
+/// <param name="time">The clock for the age of a call.</param>
+internal sealed class SharedCall<T>(string name, Func<T> function, TimeSpan patience, TimeProvider time)
 {
     private readonly Lock _gate = new();
-    private BlockingCall<T>? _pending;
+    private Pending? _pending;
 
-    /// <summary>Returns the function's result, or throws its exception. A late result goes to the next caller.</summary>
+    /// <summary>Returns the function's result, or throws its exception.</summary>
     /// <exception cref="TimeoutException">The function has not returned in time.</exception>
     public T Invoke()
     {
-        BlockingCall<T> call;
-        lock (_gate)
-            call = _pending ??= new BlockingCall<T>(WorkScheduler.ThreadPool, function);
-        if (!call.HasEnded(patience))
+        Pending joined = Join();
+        if (!joined.Call.HasEnded(patience))
             throw new TimeoutException($"{name} has not returned.");
+        Interlocked.CompareExchange(ref _pending, null, joined);
+        return joined.Call.TakeResult();
+    }
+
+    private Pending Join()
+    {
         lock (_gate)
         {
-            if (_pending == call)
-                _pending = null;
+            Pending? last = _pending;
+            if (last is not null && time.GetElapsedTime(last.BegunAt) < last.KeptFor)
+                return last;
+            var call = new BlockingCall<T>(WorkScheduler.ThreadPool, function);
+            return _pending = new Pending(call, time.GetTimestamp(), 2 * last?.KeptFor ?? patience);
         }
-
-        return call.TakeResult();
     }
+
+    private sealed record Pending(BlockingCall<T> Call, long BegunAt, TimeSpan KeptFor);
 }

@@ -121,7 +121,7 @@ internal sealed partial class Founding : IPeerReceiver, IDisposable
         else if (_discovery is null)
             Greet([]);
         else
-            _discovery.WithFound(Greet); // No agreement must reach a founder through an answer that was not considered.
+            _discovery.WithFound(Greet); // A new answer must not redirect a greeting that agrees with the old one.
     }
 
     private void Greet(IReadOnlyList<RaftPeer> found)

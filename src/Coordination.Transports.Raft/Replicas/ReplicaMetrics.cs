@@ -25,7 +25,7 @@ internal static class ReplicaMetrics
         Figure("commit", "The index of the last entry that the replica knows to be committed.");
         Figure("stable", "The index of the last entry that is synced to the replica's disk.");
         Figure("applied", "The index of the last entry that is applied to the replica's tree.");
-        Figure("feature_level", "The level of features in use. It rises when all members are upgraded.");
+        Figure("feature_level", "The level of features that the directory needs. Upgrades of all members raise it.");
         Figure("quorum_size", "The number of members that vote.");
         Figure("learners", "On the leader: the other members that are connected.");
         Figure("synced_followers", "On the leader: the other voters that get new entries at once.");

@@ -11,7 +11,7 @@ namespace Coordination.Tree.Znodes;
 internal struct ChildEntries
 {
     private const int SmallestCapacity = 4;
-    private const uint GoldenRatio = 0x9E3779B1; // Of 2^32. Its multiples spread neighbours evenly.
+    private const uint GoldenRatio = 0x9E3779B1; // 2^32 divided by it. This factor spreads neighbours evenly.
 
     /// <summary>With random hashes, an insertion hardly ever passes this many entries.</summary>
     private const int MostSteps = 1_024;

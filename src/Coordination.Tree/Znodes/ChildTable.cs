@@ -217,8 +217,8 @@ internal sealed class ChildTable
             _overflow ??= new(StringComparer.Ordinal);
     }
 
-    // An entry contains the upper half of the hash too. The lower bits of that half select the part, and the upper bits
-    // the place in the part.
+    // An entry contains the upper half of the hash too. The lower bits of that half select the part. The part finds a
+    // place by the upper bits, after it has multiplied that half.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ref ChildEntries PartOf(ulong pathHash)
     {

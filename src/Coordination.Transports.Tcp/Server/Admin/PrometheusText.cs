@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
 using Coordination.Transports.Tcp.Server.FourLetterWords;
@@ -13,7 +12,8 @@ internal sealed class PrometheusText(CoordinationServer server)
 {
     private static readonly double[] Quantiles = [0.5, 0.9, 0.95, 0.99, 0.999];
 
-    private readonly ConcurrentDictionary<string, RecentLatencies> _recent = [];
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, RecentLatencies> _recent = [];
 
     public string Make()
     {
@@ -25,14 +25,19 @@ internal sealed class PrometheusText(CoordinationServer server)
                 CultureInfo.InvariantCulture, $"# TYPE {metric.Name} gauge\n{metric.Name} {metric.Value}\n");
         }
 
-        foreach (LatencyReport kind in LatencyReport.Kinds(server))
-            AppendSummary(text, kind);
+        lock (_gate) // Also while a histogram is read: a reading that is overtaken would look like a reset.
+        {
+            foreach (LatencyReport kind in LatencyReport.Kinds(server))
+                AppendSummary(text, kind);
+        }
+
         return text.ToString();
     }
 
     private void AppendSummary(StringBuilder text, LatencyReport kind)
     {
-        RecentLatencies window = _recent.GetOrAdd(kind.Name, _ => new RecentLatencies(server.Options.TimeProvider));
+        if (!_recent.TryGetValue(kind.Name, out RecentLatencies? window))
+            _recent[kind.Name] = window = new RecentLatencies(server.Options.TimeProvider);
         LatencyReport recent = kind with { Times = window.Take(kind.Times) };
         text.Append(CultureInfo.InvariantCulture, $"# TYPE {kind.Name} summary\n");
         foreach (double share in Quantiles)

@@ -4,14 +4,13 @@ namespace Coordination.Transports.Tcp.Server.Admin;
 
 /// <summary>
 /// Finds the durations of the last ten minutes, from earlier readings of a histogram. Quantiles since the start would
-/// hardly move after some weeks. Prometheus' client for Java has the same window.
+/// hardly move after some weeks. Prometheus' client for Java has the same window. It is not thread-safe.
 /// </summary>
 internal sealed class RecentLatencies(TimeProvider time)
 {
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan Step = TimeSpan.FromMinutes(1);
 
-    private readonly Lock _gate = new();
     private readonly List<(long At, LatencySummary Read)> _earlier = []; // The oldest first, at least a step apart.
 
     /// <summary>
@@ -20,18 +19,15 @@ internal sealed class RecentLatencies(TimeProvider time)
     /// <param name="read">All durations up to now.</param>
     public LatencySummary Take(LatencySummary read)
     {
-        lock (_gate)
-        {
-            long now = time.GetTimestamp();
-            if (_earlier is [.., var last] && read.Count < last.Read.Count)
-                _earlier.Clear(); // The histogram was reset.
-            if (_earlier is [] || time.GetElapsedTime(_earlier[^1].At, now) >= Step)
-                _earlier.Add((now, read));
-            int old = _earlier.FindLastIndex(earlier => time.GetElapsedTime(earlier.At, now) >= Window);
-            if (old < 0)
-                return read;
-            _earlier.RemoveRange(0, old);
-            return read.Since(_earlier[0].Read);
-        }
+        long now = time.GetTimestamp();
+        if (_earlier is [.., var last] && read.Count < last.Read.Count)
+            _earlier.Clear(); // The histogram was reset.
+        if (_earlier is [] || time.GetElapsedTime(_earlier[^1].At, now) >= Step)
+            _earlier.Add((now, read));
+        int old = _earlier.FindLastIndex(earlier => time.GetElapsedTime(earlier.At, now) >= Window);
+        if (old < 0)
+            return read;
+        _earlier.RemoveRange(0, old);
+        return read.Since(_earlier[0].Read);
     }
 }

@@ -1,40 +1,49 @@
 using Coordination.Transports.Raft.Peers;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Coordination.Tests.Transports.Raft.Peers;
 
-public sealed class SharedCallTests
+public sealed class SharedCallTests : IDisposable
 {
+    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(1);
+
+    private readonly FakeTimeProvider _time = new();
+    private readonly TaskCompletionSource _over = new();
     private int _calls;
 
-    [Fact]
-    public void A_function_that_hangs_is_named_and_is_called_once_and_its_late_result_counts()
-    {
-        using var released = new ManualResetEventSlim();
-        var shared = new SharedCall<int>("Fetch", Fetch, patience: TimeSpan.Zero);
+    public void Dispose() => _over.SetResult();
 
-        for (int i = 0; i < 100; i++)
+    [Fact]
+    public void A_function_that_hangs_is_named_and_is_called_ever_more_seldom_until_it_answers()
+    {
+        var shared = new SharedCall<int>("Fetch", () => HangFor(calls: 7), Patience, _time);
+
+        // The calls begin after 0, 1, 3, 7, 15, 31 and 63 times the patience.
+        for (int i = 0; i < 127; i++, _time.Advance(Patience))
             Assert.Equal("Fetch has not returned.", Assert.Throws<TimeoutException>(() => shared.Invoke()).Message);
-        released.Set();
+        SpinWait.SpinUntil(() => Volatile.Read(ref _calls) == 7);
 
         int result = 0;
         SpinWait.SpinUntil(() => Record.Exception(() => result = shared.Invoke()) is null);
-        Assert.Equal((1, 1), (result, _calls));
-
-        int Fetch()
-        {
-            released.Wait(TestContext.Current.CancellationToken);
-            return Interlocked.Increment(ref _calls);
-        }
+        Assert.Equal(8, result);
     }
 
     [Fact]
     public void Neither_a_result_nor_an_exception_is_used_twice()
     {
         var shared = new SharedCall<int>(
-            "Fetch", () => ++_calls == 2 ? throw new IOException() : _calls, Timeout.InfiniteTimeSpan);
+            "Fetch", () => ++_calls == 2 ? throw new IOException() : _calls, TimeSpan.FromHours(1), _time);
 
         Assert.Equal(1, shared.Invoke());
         Assert.Throws<IOException>(() => shared.Invoke());
         Assert.Equal(3, shared.Invoke());
+    }
+
+    private int HangFor(int calls)
+    {
+        int call = Interlocked.Increment(ref _calls);
+        if (call <= calls)
+            _over.Task.Wait(CancellationToken.None);
+        return call;
     }
 }

@@ -68,6 +68,8 @@ internal sealed partial class SnapshotReceiver(
 
     protected override void On(List<(byte Peer, PeerMessage.SnapshotPart? Part)> messages)
     {
+        // A part takes a sync, and the last one seconds. Neither the core nor a link waits for that on this thread.
+        using ActorThread.Absence absence = ActorThread.Leave();
         foreach ((byte peer, PeerMessage.SnapshotPart? part) in messages)
         {
             if (part is not null)
@@ -139,7 +141,6 @@ internal sealed partial class SnapshotReceiver(
         if (wanted == part.Length && !TryInstall(_file, peer, part))
             wanted = PeerMessage.SnapshotWanted.Refused;
         parts.Peers.Send(peer, new PeerMessage.SnapshotWanted(part.Position, wanted));
-        ActorThread.HandOn(); // The next part takes a sync, and the last one seconds.
     }
 
     private bool IsOfTransfer(byte peer, PeerMessage.SnapshotPart part) =>

@@ -61,7 +61,9 @@ internal sealed partial class SnapshotSender(
 
     protected override void On(List<SnapshotSenderMessage> messages)
     {
-        // This disk may be slow. Answers that come meanwhile wait for the next run, and are not late.
+        // This disk may be slow. No link waits for it on this thread, as heartbeats would wait too. Answers that come
+        // meanwhile wait for the next run, and are not late.
+        using ActorThread.Absence absence = ActorThread.Leave();
         long now = time.GetTimestamp();
         foreach (SnapshotSenderMessage message in messages)
             Take(message);
@@ -269,7 +271,6 @@ internal sealed partial class SnapshotSender(
         string? fault = SnapshotCheck.FindFault(sending.File);
         if (fault is null && _loaded != sending.Position)
         {
-            ActorThread.HandOn();
             RestoredTree.TryLoad(sending.File, sending.Position, files.Cluster, out fault, isOver: () => IsOver);
             _loaded = fault is null ? sending.Position : default;
         }

@@ -164,7 +164,7 @@ internal sealed class CoreState
         foreach ((RaftOutput.Send send, long index) in _promises)
         {
             if (IsDurable(index))
-                Tell(send);
+                Keep(send);
             else
                 waiting++;
         }
@@ -262,6 +262,15 @@ internal sealed class CoreState
         bool isKnown = MembershipCodec.TryDecode(entry.Payload.Span, out Membership? members);
         RaftInvariantException.Require(isKnown && members is not null, "The members in an entry can be read.");
         return members;
+    }
+
+    private void Keep(RaftOutput.Send promise)
+    {
+        RaftInvariantException.Require(
+            promise.Message is not AppendAnswer answer || answer.Match <= Writes.StableIndex
+                || PlantedRaftBugs.IsOn(PlantedRaftBugs.AnswersBeforeDisk),
+            "Only stable entries are acknowledged.");
+        Tell(promise);
     }
 
     private bool IsDurable(long index) =>

@@ -111,6 +111,10 @@ internal static class Following
     /// </summary>
     public static void Commit(CoreState state, long index)
     {
+        RaftInvariantException.Require(
+            state.Role != RaftRole.Leader || state.Log.TermAt(index) == state.Term
+                || PlantedRaftBugs.IsOn(PlantedRaftBugs.CommitsOldTerms),
+            "A leader commits only up to an entry of its own term.");
         state.Log.CommitTo(index);
         state.Members.Settle(index);
     }

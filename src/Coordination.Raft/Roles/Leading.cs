@@ -86,6 +86,9 @@ internal static class Leading
 
     public static void Add(CoreState state, LeaderState leading, EntryKind kind, ReadOnlyMemory<byte> payload)
     {
+        RaftInvariantException.Require(
+            kind != EntryKind.Members || Math.Max(state.Members.Index, leading.FirstIndex) <= state.Log.Commit,
+            "Members change only after the last change and an entry of the leader's term are committed.");
         Following.Add(state, new Entry(state.Log.LastIndex + 1, state.Term, kind, payload));
         leading.UncommittedBytes += payload.Length;
         if (kind == EntryKind.Members)

@@ -93,6 +93,26 @@ public sealed class MembershipTests
         Assert.Equal(RefusalReason.ChangeUnderWay, refused.Reason);
     }
 
+    /// <summary>Another member may have an uncommitted change of an earlier leader (thesis, errata to §4.1).</summary>
+    [Fact]
+    public void A_new_leader_begins_no_change_before_it_has_committed_an_entry_of_its_term()
+    {
+        RaftWorld world = Lead(voters: 3, replicas: 3);
+        world[1].Step(new RaftInput.TransferLeadership(2));
+        world.Settle(letter => letter is { From: 2, Message: AppendRequest });
+        Assert.Equal(RaftRole.Leader, world[2].Core!.Role);
+        var change = new RaftInput.ChangeMembers(1, Array.ConvertAll(["1", "2"], RaftWorld.MemberOf));
+        world.Told = [];
+
+        world[2].Step(change);
+        world.Tick(3);
+        world[2].Step(change);
+
+        RaftOutput.Refused refused = world.Told.Select(told => told.Output).OfType<RaftOutput.Refused>().Single();
+        Assert.Equal(RefusalReason.ChangeUnderWay, refused.Reason);
+        Assert.True(world[2].Core!.Members.IsJoint);
+    }
+
     [Fact]
     public void Removed_servers_do_not_disturb_the_others()
     {

@@ -1,5 +1,6 @@
 using Coordination.Internal;
 using Coordination.Requests;
+using Coordination.Tree.Security;
 using Coordination.Tree.Snapshots;
 
 namespace Coordination.Tree.Commands;
@@ -200,10 +201,12 @@ internal static class RequestCodec
     private static void WriteOperations(RecordWriter to, IReadOnlyList<IRequest>? operations)
     {
         to.Byte(Multi);
-        to.Number(operations?.Count ?? 0);
-        foreach (IRequest operation in operations ?? [])
+        int count = operations?.Count ?? 0; // Read once: no replica could read an entry with a wrong number.
+        to.Number(count);
+        for (int i = 0; i < count; i++)
         {
             // A multi within a multi is always refused, so only its kind is written.
+            IRequest operation = operations![i]; // Not null: it has an element.
             if (operation is MultiRequest)
                 WriteOfEnsemble(to, operation);
             else
@@ -249,16 +252,22 @@ internal static class RequestCodec
 
     private static void WriteAcl(RecordWriter to, IReadOnlyList<Acl>? acl)
     {
-        to.Number(acl?.Count ?? 0);
-        foreach (Acl entry in acl ?? [])
+        int count = acl?.Count ?? 0; // Read once, as for operations.
+        to.Number(count);
+        for (int i = 0; i < count; i++)
         {
-            // A caller in this process can pass null. The tree refuses that, as it does the empty scheme.
-            AuthId id = entry.Id.Scheme is null || entry.Id.Id is null ? new AuthId("", "") : entry.Id;
+            Acl entry = acl![i]; // Not null: it has an element.
+            AuthId id = CanBeWritten(entry.Id) ? entry.Id : new AuthId("", "");
             to.Number((int)entry.Permissions);
             to.Text(id.Scheme);
             to.Text(id.Id);
         }
     }
+
+    // A caller in this process can pass null, or half of a surrogate pair. The tree refuses these, as it does the empty
+    // scheme. It ignores the id of auth.
+    private static bool CanBeWritten(AuthId id) =>
+        id.Scheme is not null && id.Id is not null && (id.Scheme == AuthSchemes.Auth || AuthSchemes.IsText(id.Id));
 
     private static IReadOnlyList<Acl> ReadAcl(ref RecordReader from)
     {

@@ -46,6 +46,17 @@ public sealed class CommandCodecTests
         }
     });
 
+    [Theory, InlineData("sasl"), InlineData("auth")]
+    public void Half_of_a_surrogate_pair_in_an_ACL_gets_the_same_answer_after_the_log(string scheme)
+    {
+        Acl[] acl = [new Acl(Permissions.All, new AuthId(scheme, "a\ud800"))];
+        var command = new Command(new Zxid(1), 0, default, 0, 0, 0, Somebody, new SetAclRequest("/", acl, -1));
+
+        ErrorCode expected = scheme == "auth" ? ErrorCode.Ok : ErrorCode.InvalidAcl;
+        Assert.Equal(expected, new ZnodeTree().Apply(command, []).Code);
+        Assert.Equal(expected, new ZnodeTree().Apply(PutThrough(command), []).Code);
+    }
+
     // What random commands leave out.
     public static TheoryData<IRequest> Rare =>
     [

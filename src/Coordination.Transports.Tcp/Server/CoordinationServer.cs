@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Coordination.Ensemble;
 using Coordination.Ensemble.Internal;
 using Coordination.Protocol;
+using Coordination.Transports.Tcp.Server.FourLetterWords;
 using Coordination.Transports.Tcp.Server.Polling;
 using Coordination.Work;
 using Microsoft.Extensions.Logging;
@@ -41,6 +42,8 @@ public sealed partial class CoordinationServer : IAsyncDisposable
         EndPoint = (IPEndPoint)_listener.LocalEndPoint!; // Not null: it is bound.
         Buffers = new BufferBudget(options.MaxTotalBufferedBytes);
         Lines = new PeerLines(options.TimeProvider);
+        SnapshotsSize = new DirectorySize(() => ensemble.Places?.Snapshots);
+        LogSize = new DirectorySize(() => ensemble.Places?.Log);
         _sweeping = new RecurringWork("end late connections", options.TimeProvider, SweepInterval, Logger, Sweep);
         Ports.Add(this);
         _accepting = new AcceptLoop(
@@ -86,6 +89,10 @@ public sealed partial class CoordinationServer : IAsyncDisposable
     internal PeerLines Lines { get; }
 
     internal BufferBudget Buffers { get; }
+
+    internal DirectorySize SnapshotsSize { get; }
+
+    internal DirectorySize LogSize { get; }
 
     internal long StartedAt { get; }
 

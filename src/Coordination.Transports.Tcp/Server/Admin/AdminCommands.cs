@@ -45,8 +45,8 @@ internal static class AdminCommands
             ["environment"] = ServerJson.WriteEnvironment,
             ["dirs"] = static (json, server) =>
             {
-                json.WriteNumber("datadir_size", StoredFiles.SizeOf(server.Ensemble.Places?.Snapshots));
-                json.WriteNumber("logdir_size", StoredFiles.SizeOf(server.Ensemble.Places?.Log));
+                json.WriteNumber("datadir_size", server.SnapshotsSize.Read());
+                json.WriteNumber("logdir_size", server.LogSize.Read());
             },
             ["dump"] = SessionJson.WriteDump,
             ["watch_summary"] = static (json, server) =>

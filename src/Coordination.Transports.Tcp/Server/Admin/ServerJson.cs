@@ -16,8 +16,8 @@ internal static class ServerJson
         json.WriteStartObject("server_stats");
         json.WriteNumber("packets_sent", counters.Sent);
         json.WriteNumber("packets_received", counters.Received);
-        json.WriteNumber("data_dir_size", StoredFiles.SizeOf(server.Ensemble.Places?.Snapshots));
-        json.WriteNumber("log_dir_size", StoredFiles.SizeOf(server.Ensemble.Places?.Log));
+        json.WriteNumber("data_dir_size", server.SnapshotsSize.Read());
+        json.WriteNumber("log_dir_size", server.LogSize.Read());
         json.WriteString("server_state", ServerMode.Of(server) ?? "looking");
         json.WriteNumber("last_processed_zxid", server.Ensemble.LastZxid.Value);
         json.WriteNumber("outstanding_requests", server.Ports.Outstanding);

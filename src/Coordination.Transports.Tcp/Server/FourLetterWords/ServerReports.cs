@@ -45,9 +45,9 @@ internal static class ServerReports
         secureClientPort={server.Ports.PortOf(isSecure: true, server)}
         clientPortAddress={server.EndPoint.Address}
         dataDir={StoredFiles.NameOf(server.Ensemble.Places?.Snapshots)}
-        dataDirSize={StoredFiles.SizeOf(server.Ensemble.Places?.Snapshots)}
+        dataDirSize={server.SnapshotsSize.Read()}
         dataLogDir={StoredFiles.NameOf(server.Ensemble.Places?.Log)}
-        dataLogSize={StoredFiles.SizeOf(server.Ensemble.Places?.Log)}
+        dataLogSize={server.LogSize.Read()}
         tickTime={server.Ensemble.TickMs}
         maxClientCnxns={server.Ensemble.Options.Limits.ConnectionsPerAddress}
         minSessionTimeout={server.Ensemble.Options.MinSessionTimeout.TotalMilliseconds}
@@ -88,8 +88,8 @@ internal static class ServerReports
     public static string Directories(CoordinationServer server) => string.Create(
         CultureInfo.InvariantCulture,
         $"""
-        datadir_size: {StoredFiles.SizeOf(server.Ensemble.Places?.Snapshots)}
-        logdir_size: {StoredFiles.SizeOf(server.Ensemble.Places?.Log)}
+        datadir_size: {server.SnapshotsSize.Read()}
+        logdir_size: {server.LogSize.Read()}
 
         """);
 

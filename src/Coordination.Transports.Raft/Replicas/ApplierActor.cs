@@ -155,6 +155,7 @@ internal sealed class ApplierActor(
 
     private void ApplyAtOnce(CommittedRun run)
     {
+        ActorThread.HandOn(); // A digest or a tick may have woken the core, and a command may take long.
         ReadOnlySpan<Entry> entries = run.Entries.Span;
         ReadOnlySpan<Proposed> own = run.Own.Span;
         foreach (ref readonly Entry entry in entries)
@@ -201,6 +202,7 @@ internal sealed class ApplierActor(
     /// </summary>
     private void Install(LogPosition position)
     {
+        ActorThread.HandOn();
         RestoredTree restored;
         try
         {

@@ -44,8 +44,8 @@ public sealed class RaftReplica : IAsyncDisposable
 
     /// <summary>
     /// Cancelled when the replica cannot go on, for example because its disk failed or is full. It then serves no
-    /// client, and <see cref="CoordinationEnsemble.Failure"/> has the reason. All answered writes are on the disk.
-    /// Dispose the replica and start another.
+    /// client, and <see cref="CoordinationEnsemble.Failure"/> has the reason. All answered writes are on the disk,
+    /// unless its files were moved or deleted. Dispose the replica and start another.
     /// </summary>
     public CancellationToken Failed => _running.Failed;
 
@@ -303,9 +303,9 @@ public sealed class RaftReplica : IAsyncDisposable
     /// <summary>
     /// Stops the replica. A leader first hands leadership over to another member. Then all connections are closed,
     /// and the directory is released. A write without an answer may or may not be done. With the default
-    /// <see cref="EnsembleOptions.ShutdownTimeout"/>, it returns within 11 s. If the disk or the logger hangs, it tries
-    /// to log a warning, and the directory may stay locked until that is over. A second call does not wait for the
-    /// first.
+    /// <see cref="EnsembleOptions.ShutdownTimeout"/>, it returns within 11 s, if the thread pool has a free thread. If
+    /// the disk or the logger hangs, it tries to log a warning, and the directory may stay locked until that is over. A
+    /// second call does not wait for the first.
     /// </summary>
     public async ValueTask DisposeAsync()
     {

@@ -103,6 +103,12 @@ internal sealed class SimulatedDisk(SeededRandom random) : IStorage
         return _files.TryGetValue(name, out SimulatedFile? file) ? OpenHandle(name, file) : null;
     }
 
+    public Func<bool> Follow(string name)
+    {
+        SimulatedFile? first = _files.GetValueOrDefault(name);
+        return () => first is not null && _files.GetValueOrDefault(name) == first;
+    }
+
     public void Rename(string from, string to)
     {
         Step(from);

@@ -11,7 +11,12 @@ internal sealed partial class FailureNotice
         public static void Failed(ILogger logger, Exception failure, string directory) => Failed(
             logger, failure is StorageException ? null : failure, directory, AdviceFor(failure), failure.Message);
 
-        private static string AdviceFor(Exception failure) => (failure as StorageException) switch
+        private static string AdviceFor(Exception failure) => failure is StorageException { IsDisplaced: true }
+            ? "Its directory may lack answered writes. If you have the original files, put them back. Otherwise "
+                + "replace this member of its cluster; without other members, salvage a copy or restore a backup."
+            : $"All answered writes are on the disk. {NextStepFor(failure)}";
+
+        private static string NextStepFor(Exception failure) => (failure as StorageException) switch
         {
             { LacksHandles: true } => "Raise the limit of open files, then start it again.",
             { InnerException: UnauthorizedAccessException } => "Check the rights of its files, then start it again.",
@@ -28,7 +33,7 @@ internal sealed partial class FailureNotice
         [LoggerMessage(
             EventIds.ReplicaFailed,
             LogLevel.Critical,
-            "The replica in {Directory} has failed. All answered writes are on the disk. {Advice} {Reason}")]
+            "The replica in {Directory} has failed. {Advice} {Reason}")]
         private static partial void Failed(
             ILogger logger, Exception? failure, string directory, string advice, string reason);
 

@@ -11,4 +11,7 @@ internal sealed class StorageException(StorageFault fault, string message, Excep
 
     /// <summary>Whether all file handles are used up. That says nothing about the disk, and may pass.</summary>
     public bool LacksHandles { get; init; }
+
+    /// <summary>Whether files were moved or deleted while the replica ran. Answered writes may be missing.</summary>
+    public bool IsDisplaced { get; init; }
 }

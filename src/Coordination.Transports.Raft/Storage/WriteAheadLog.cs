@@ -13,6 +13,7 @@ internal sealed class WriteAheadLog : IDisposable
     private readonly DataDirectory _directory;
     private readonly DurableMark _mark;
     private readonly SegmentPreparer _preparer;
+    private readonly SegmentGuard _guard;
     private readonly List<SegmentHeader> _segments;
     private readonly BatchWriter _batch = new();
     private SegmentWriter _current;
@@ -30,6 +31,7 @@ internal sealed class WriteAheadLog : IDisposable
         _directory = directory;
         _mark = mark;
         _preparer = preparer;
+        _guard = new SegmentGuard(directory.Storage, directory.Options.Time);
         _segments = recovery.Segments;
         _state = recovery.State;
         _lastBatch = recovery.Newest.LastBatch;
@@ -102,6 +104,7 @@ internal sealed class WriteAheadLog : IDisposable
         foreach (ref readonly LogWrite write in writes)
             Put(write);
         Flush();
+        _guard.Check(_segments[^1]);
         if (_retriesAfterWrite)
             RetryNextSegment(hasRoom: false);
         _isBroken = false;

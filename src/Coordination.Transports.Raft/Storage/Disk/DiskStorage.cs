@@ -71,6 +71,13 @@ internal sealed class DiskStorage(string root) : IStorage
         }
     });
 
+    public Func<bool> Follow(string name)
+    {
+        string path = Locate(name);
+        FileStatus? first = FileStatus.At(path);
+        return () => FileStatus.At(path) is { } now ? now.Identity == (first ?? now).Identity : !IsMissing(path);
+    }
+
     public void Rename(string from, string to)
     {
         string target = Locate(to);
@@ -189,6 +196,20 @@ internal sealed class DiskStorage(string root) : IStorage
             UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
         }).SafeFileHandle;
 
+    // File.Exists also returns false if the disk fails.
+    private static bool IsMissing(string path)
+    {
+        try
+        {
+            File.GetAttributes(path);
+            return false;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return error is FileNotFoundException or DirectoryNotFoundException;
+        }
+    }
+
     private static void Make(string path)
     {
         if (Directory.Exists(path))
@@ -226,7 +247,10 @@ internal sealed class DiskStorage(string root) : IStorage
             && present.Identity != locked.Identity)
         {
             throw new StorageException(StorageFault.Failed,
-                $"{_root} was moved or deleted while the replica ran, and another directory has taken its place.");
+                $"{_root} was moved or deleted while the replica ran, and another directory has taken its place.")
+            {
+                IsDisplaced = true,
+            };
         }
     }
 

@@ -27,6 +27,11 @@ internal interface IStorage
     /// <summary>Opens a file to read and write. Returns null if it does not exist.</summary>
     IStorageFile? Open(string name);
 
+    /// <summary>
+    /// Returns a function that tells whether a name still leads to the file that it has now. In doubt that says yes.
+    /// </summary>
+    Func<bool> Follow(string name);
+
     /// <summary>Renames a file, which may be open. It replaces a file with the new name.</summary>
     void Rename(string from, string to);
 

@@ -78,7 +78,9 @@ public sealed class MemberBackupTests
         world.CutOff(member);
 
         Task<Zxid> backup = SaveAsync(world, member, CancellationToken.None);
-        await (stops ? world.StopAsync(member) : world.PassAsync(3_000));
+        if (stops)
+            await world.StopAsync(member);
+        await world.PassAsync(stops ? 1 : 3_000);
 
         Assert.True(backup.IsCompleted);
         await Assert.ThrowsAsync<InvalidOperationException>(() => backup);

@@ -63,11 +63,13 @@ public sealed class ReplacedDirectoryTests : IDisposable
     {
         var storage = new DiskStorage(Data);
         using DataDirectory directory = OpenMember(storage);
+        Func<bool> isInPlace = storage.Follow(DurableMark.Name);
 
         Directory.Move(Data, $"{Data}.new");
         Directory.CreateSymbolicLink(Data, $"{Data}.new");
         storage.Create("snap/a").Dispose();
 
         Assert.True(File.Exists($"{Data}.new/snap/a"));
+        Assert.True(isInPlace());
     }
 }

@@ -38,6 +38,7 @@ internal sealed class PeerLink(
     private readonly IWorkScheduler _scheduler = scheduler;
     private readonly PeerOutage _outage = new(links.Time);
     private readonly BriefConnections _brief = new(links.Time, links.Tick);
+    private readonly SourceChoice _source = new(links.Listening);
     private readonly HostLookups _lookups = new(scheduler, links.Time, Dns.GetHostAddresses, GraceOfDns);
     private byte[]? _buffer; // Made by the first send, where a full heap costs only that attempt.
     private Socket? _socket;
@@ -171,7 +172,7 @@ internal sealed class PeerLink(
         _dialled = endPoint.ToString();
         links.Dialling?.Invoke(peer, endPoint);
         socket.NoDelay = true;
-        PeerDialling.Connect(socket, endPoint, links.Patience);
+        _source.Connect(socket, endPoint, links.Patience, links.Self().Replica.HasJoined);
         socket.SendTimeout = socket.ReceiveTimeout = (int)links.Patience.TotalMilliseconds;
         PeerHello self = links.Self();
         _hasDialledBeforeJoining = !self.Replica.HasJoined;

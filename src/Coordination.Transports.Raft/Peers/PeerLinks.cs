@@ -29,6 +29,9 @@ internal sealed record PeerLinks(
     /// <summary>See <see cref="RaftReplicaOptions.Tick"/>.</summary>
     public required TimeSpan Tick { get; init; }
 
+    /// <summary>The IP at which this replica listens.</summary>
+    public required IPAddress Listening { get; init; }
+
     /// <summary>See <see cref="RaftReplicaOptions.FindAddress"/>.</summary>
     public Func<byte, string?>? FindAddress { get; init; }
 

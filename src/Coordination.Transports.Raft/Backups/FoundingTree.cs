@@ -55,14 +55,14 @@ internal static class FoundingTree
         }
     }
 
-    /// <summary>Throws if a restoration or an import has begun in a new directory, and has not ended.</summary>
+    /// <summary>Throws if the filling of a new directory has begun, and has not ended.</summary>
     public static void RefuseUnfinished(IStorage storage)
     {
         if (storage.List("").Contains(UnfinishedName))
         {
-            throw new StorageException(StorageFault.Damaged,
-                $"{storage.Locate(UnfinishedName)} is left from a restoration or an import that did not end. Repeat "
-                + "it, or delete the file to begin without its data.");
+            throw new StorageException(StorageFault.Foreign, // Not damaged: there is nothing to salvage or replace.
+                $"{storage.Locate(UnfinishedName)} is left from a restoration, an import or a salvage that did not "
+                + "end. Repeat it, or delete the file to begin without its data.");
         }
     }
 

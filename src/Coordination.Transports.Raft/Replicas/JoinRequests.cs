@@ -14,7 +14,9 @@ namespace Coordination.Transports.Raft.Replicas;
 /// <param name="logger">The logger.</param>
 internal sealed partial class JoinRequests(Member self, IPeers peers, int patience, ILogger logger)
 {
-    private const string NeedsLeader = "Most members must be connected to a leader without FixedPeers.";
+    private const string NeedsLeader = "Most members must be connected to a leader without FixedPeers. "
+        + "If most have lost their directories, salvage a remaining one or restore a backup.";
+
     private const string NeedsNumber = "The member with its number must be stopped.";
 
     private long _requests;
@@ -33,6 +35,6 @@ internal sealed partial class JoinRequests(Member self, IPeers peers, int patien
         if (requests == 1)
             Log.Asks(logger, self.Id, isTaken ? "in place of the member with its number" : "as a new member");
         else if (requests == patience)
-            Log.StillAsks(logger, self.Id, excess ?? (isTaken ? $"{NeedsLeader} {NeedsNumber}" : NeedsLeader));
+            Log.StillAsks(logger, self.Id, excess ?? (isTaken ? $"{NeedsNumber} {NeedsLeader}" : NeedsLeader));
     }
 }

@@ -35,8 +35,8 @@ public sealed class KilledRestorationTests
             {
                 refusals++;
                 Assert.Equal(
-                    "disk:founding.tmp is left from a restoration or an import that did not end. Repeat it, or delete "
-                    + "the file to begin without its data.",
+                    "disk:founding.tmp is left from a restoration, an import or a salvage that did not end. Repeat "
+                    + "it, or delete the file to begin without its data.",
                     Assert.Throws<StorageException>(() => world.Start()).Message);
                 await RestoreAsync(world.Disk, backup);
             }

@@ -14,6 +14,7 @@ const int WrongFlag = 2;
 // These come first: until then, a signal kills the process.
 using var stopping = new Stopping();
 using var hangups = new HangupGuard(args);
+IgnoredSignals.StopIgnoring(IgnoredSignals.FileTooLarge);
 
 // The thread that receives a request also answers it, without the thread pool, as no answer waits for anything. .NET
 // reads this setting only from the environment, when the first socket is created.
@@ -66,7 +67,7 @@ try
     await using AdminServer? admin =
         flags.MetricsPort is { } port ? AdminServer.Start(server, port) : null;
     using CancellationTokenRegistration failed = served.Failed.Register(stopping.Fail);
-    Console.WriteLine($"ready {server.EndPoint}");
+    SayReady(server);
     stopping.Asked.Wait();
 
     // Before its ports: another replica leads by then, and clients go on there.
@@ -91,4 +92,17 @@ catch (SocketException error)
     // A port is in use, or the address does not belong to this machine.
     Console.Error.WriteLine($"{flags.Server.EndPoint} or another port asked for: {FlagFault.OfOptions(error.Message)}");
     return 1;
+}
+
+void SayReady(CoordinationServer server)
+{
+    try
+    {
+        Console.WriteLine($"ready {server.EndPoint}");
+    }
+    catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+    {
+        logs.CreateLogger<CoordinationServer>()
+            .LogWarning("The server is ready, but cannot write that to standard output: {Reason}", error.Message);
+    }
 }

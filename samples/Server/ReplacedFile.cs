@@ -25,6 +25,10 @@ internal static partial class ReplacedFile
         static (name, _, _) =>
             name == CLibrary && OperatingSystem.IsLinux() ? NativeLibrary.GetMainProgramHandle() : 0);
 
+    /// <summary>Whether a path names no folder and no device. The rename would replace <c>/dev/stdout</c>.</summary>
+    public static bool MayBeAt(string path) =>
+        path.Length > 0 && !Directory.Exists(path) && Path.GetDirectoryName(Path.GetFullPath(path)) != "/dev";
+
     /// <summary>
     /// Writes the new content beside the file, syncs it, and renames it. Only the owner may read it. Each call has a
     /// file of its own, because other servers may replace the same file at the same time.

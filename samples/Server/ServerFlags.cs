@@ -210,7 +210,7 @@ internal sealed class ServerFlags
         "--peer-tls-ca" => File.Exists(value) && !(_peers.Authorities = AuthorityFile.Open(value)).WasEmpty,
         "--peer-rollout" => Durable is { } own && PeerProtection.RolloutOf(value) is { } round
             && Is(own.PeerRollout = round),
-        "--backup" => value.Length > 0 && !Directory.Exists(value) && Is(Stored.Backup = value),
+        "--backup" => ReplacedFile.MayBeAt(value) && Is(Stored.Backup = value),
         "--restore" => CanRead(value) && Is(Stored.Restored = value),
         "--import" => Directory.Exists(value) && Is(Stored.Imported = value),
         "--import-log" => Directory.Exists(value) && Is(Stored.ImportedLog = value),

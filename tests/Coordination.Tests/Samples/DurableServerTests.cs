@@ -46,6 +46,27 @@ public sealed class DurableServerTests : IDisposable
         Assert.Contains(_directory, second.Errors, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("ulimit -f 10000; exec \"$@\"", "the file would be too large")]
+    [InlineData("exec \"$@\" >&-", "cannot write that to standard output")]
+    public async Task A_limit_of_its_shell_is_named(string script, string said)
+    {
+        TestScale.SkipIfQuick();
+        if (OperatingSystem.IsWindows())
+            throw TestPlatform.Needs("Linux or macOS");
+        using Process server =
+            SampleRun.StartBy("bash", ["-c", script, "bash"], "Server", "--client-port", "0", "--data", _directory);
+
+        string? line;
+        do
+            line = await server.StandardError.ReadLineAsync();
+        while (line?.Contains(said, StringComparison.Ordinal) == false);
+        server.Kill();
+        await server.WaitForExitAsync();
+
+        Assert.NotNull(line);
+    }
+
     [Fact]
     public async Task A_backup_that_is_asked_for_by_a_signal_becomes_another_server()
     {

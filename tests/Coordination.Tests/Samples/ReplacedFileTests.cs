@@ -59,10 +59,13 @@ public sealed class ReplacedFileTests : IDisposable
         Assert.Equal("last", File.ReadAllText(Assert.Single(Directory.GetFiles(_folder))));
     }
 
-    [Fact]
-    public void A_folder_is_refused_at_the_start()
+    [Theory, InlineData(null), InlineData("/dev/stdout")]
+    public void A_folder_or_a_device_is_refused_at_the_start(string? device)
     {
-        ServerFlags.Parse(["--data", "d", "--backup", _folder], out string? fault);
+        if (device is not null && OperatingSystem.IsWindows())
+            throw TestPlatform.Needs("Linux or macOS");
+
+        ServerFlags.Parse(["--data", "d", "--backup", device ?? _folder], out string? fault);
 
         Assert.Contains("--backup", fault, StringComparison.Ordinal);
     }

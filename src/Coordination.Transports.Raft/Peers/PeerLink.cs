@@ -122,7 +122,10 @@ internal sealed class PeerLink(
         {
             if (HasEnded())
                 OnClosed();
-            if (Interlocked.Exchange(ref _isDoubted, false) || HasJoinedSince())
+            bool isDoubted = Interlocked.Exchange(ref _isDoubted, false);
+            if (isDoubted && _stream is not null && !links.Self().Replica.HasJoined)
+                _source.TryOther();
+            if (isDoubted || HasJoinedSince())
                 HangUp();
             if (_stream is not null || TryDial())
                 Send(messages);
@@ -172,7 +175,7 @@ internal sealed class PeerLink(
         _dialled = endPoint.ToString();
         links.Dialling?.Invoke(peer, endPoint);
         socket.NoDelay = true;
-        _source.Connect(socket, endPoint, links.Patience, links.Self().Replica.HasJoined);
+        _source.Connect(socket, endPoint, links.Patience);
         socket.SendTimeout = socket.ReceiveTimeout = (int)links.Patience.TotalMilliseconds;
         PeerHello self = links.Self();
         _hasDialledBeforeJoining = !self.Replica.HasJoined;

@@ -5,26 +5,25 @@ namespace Coordination.Transports.Raft.Peers;
 
 /// <summary>
 /// Chooses the IP from which a link dials. The members answer a new replica at the IP from which it has dialled. On a
-/// machine with several, the system may choose one at which the replica does not listen.
+/// machine with several, the system may choose one at which the replica does not listen. But a route or a firewall may
+/// allow only the system's choice, so that comes first, and again after each failure.
 /// </summary>
 /// <param name="listening">The IP at which this replica listens.</param>
 internal sealed class SourceChoice(IPAddress listening)
 {
-    // A route or a firewall may allow only the system's choice. So after this many failures, one attempt has that.
-    private const int MostFailures = 2;
+    private bool _prefersListening;
 
-    private int _failures;
+    /// <summary>Changes the choice, because the last connection has brought no answer.</summary>
+    public void TryOther() => _prefersListening = !_prefersListening;
 
-    /// <summary>Connects a socket. A replica without a cluster prefers the IP at which it listens.</summary>
     /// <exception cref="SocketException">The other side refuses, or does not answer within the patience.</exception>
-    public void Connect(Socket socket, IPEndPoint address, TimeSpan patience, bool hasJoined)
+    public void Connect(Socket socket, IPEndPoint address, TimeSpan patience)
     {
-        bool binds = !hasJoined && _failures < MostFailures && listening.AddressFamily == address.AddressFamily
-            && IPAddress.IsLoopback(listening) == IPAddress.IsLoopback(address.Address);
-        _failures = binds ? _failures + 1 : 0;
+        bool binds = _prefersListening && listening.AddressFamily == address.AddressFamily;
+        _prefersListening = false;
         if (binds)
             socket.Bind(new IPEndPoint(listening, 0));
         PeerDialling.Connect(socket, address, patience);
-        _failures = 0;
+        _prefersListening = binds; // The other side would take another IP for a move.
     }
 }

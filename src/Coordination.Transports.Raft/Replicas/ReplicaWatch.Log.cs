@@ -36,8 +36,8 @@ internal sealed partial class ReplicaWatch
             EventIds.CatchesUp,
             LogLevel.Warning,
             "Replica {Self} has taken no write for {Seconds} s. It must catch up with the log of replica {Leader}, "
-            + "which leads, and has applied the entries up to {Applied}. An older copy of its directory may never "
-            + "catch up: replace the member then.")]
+            + "which leads, and has applied the entries up to {Applied}. If it runs on an older copy of its directory, "
+            + "replace the member.")]
         public static partial void Behind(ILogger logger, byte self, long seconds, byte leader, long applied);
 
         [LoggerMessage(

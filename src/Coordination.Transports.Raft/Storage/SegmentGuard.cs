@@ -14,12 +14,17 @@ internal sealed class SegmentGuard(IStorage storage, TimeProvider time)
 
     /// <summary>Call it after a sync of the segment, before the writes are answered.</summary>
     /// <exception cref="StorageException">The segment's name no longer leads to the file that is written.</exception>
+    public void CheckIfDue(in SegmentHeader segment)
+    {
+        if (_followed?.Number != segment.Number || time.GetElapsedTime(_lookedAt) >= Interval)
+            Check(segment);
+    }
+
+    /// <summary>Like <see cref="CheckIfDue"/>, but at once. Call it before the log leaves the segment.</summary>
     public void Check(in SegmentHeader segment)
     {
         if (_followed is not { } followed || followed.Number != segment.Number)
             _followed = followed = (segment.Number, storage.Follow(segment.Name));
-        else if (time.GetElapsedTime(_lookedAt) < Interval)
-            return;
         _lookedAt = time.GetTimestamp();
         if (followed.IsInPlace())
             return;

@@ -19,7 +19,7 @@ internal sealed record StorageOptions
     /// <summary>Creates incarnations and nonces. Simulations use a seeded one.</summary>
     public Random Random { get; init; } = Random.Shared;
 
-    /// <summary>The clock for the creation time of a directory.</summary>
+    /// <summary>The clock for the creation time of a directory, and for the <see cref="SegmentGuard"/>.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
     /// <summary>Prepares segments in advance; null to prepare each one when it is needed.</summary>

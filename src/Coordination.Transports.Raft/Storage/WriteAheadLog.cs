@@ -104,7 +104,7 @@ internal sealed class WriteAheadLog : IDisposable
         foreach (ref readonly LogWrite write in writes)
             Put(write);
         Flush();
-        _guard.Check(_segments[^1]);
+        _guard.CheckIfDue(_segments[^1]);
         if (_retriesAfterWrite)
             RetryNextSegment(hasRoom: false);
         _isBroken = false;
@@ -257,6 +257,7 @@ internal sealed class WriteAheadLog : IDisposable
     // The new segment is ready before the old one ends. So a full disk is noticed before anything is half written.
     private void StartSegment(int room)
     {
+        _guard.Check(_segments[^1]);
         _preparer.Require(SegmentHeader.Size + Batch.Align(room) + Batch.EndBytes);
         _batch.End();
         Flush();

@@ -56,6 +56,8 @@ public sealed class DurableServerTests : IDisposable
             throw TestPlatform.Needs("Linux or macOS");
         using Process server =
             SampleRun.StartBy("bash", ["-c", script, "bash"], "Server", "--client-port", "0", "--data", _directory);
+        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        using CancellationTokenRegistration ending = late.Token.Register(server.Kill);
 
         string? line;
         do

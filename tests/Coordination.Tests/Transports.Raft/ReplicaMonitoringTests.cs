@@ -27,16 +27,15 @@ public sealed class ReplicaMonitoringTests : IDisposable
         for (int i = 0; i < 10_000 && replica.Ensemble.Places!.LastSnapshot() < 0; i++) // Not null: it is durable.
             await client.CreateAsync($"/{i}");
 
-        string[] conf;
-        do
+        string[] conf = ["dataLogSize=0"];
+        for (int i = 0; i < 10_000 && conf.Contains("dataLogSize=0"); i++) // An answer does not wait for a slow disk.
             conf = (await RawClient.AskAsync(server.EndPoint, "conf")).Split('\n');
-        while (conf.Contains("dataLogSize=0")); // The answer does not wait for a slow disk.
         Dictionary<string, string> figures = await RawClient.ReadFiguresAsync(server.EndPoint);
         using JsonDocument last = await AskAsync(server, "last_snapshot");
 
         Assert.Contains($"dataDir={snapshots}", conf);
         Assert.Contains($"dataLogDir={Path.Combine(_directory, "log")}", conf);
-        Assert.Contains(conf, line => line.StartsWith("dataLogSize=", StringComparison.Ordinal));
+        Assert.DoesNotContain("dataLogSize=0", conf);
         Assert.InRange(long.Parse(figures["zk_cnt_fsynctime"], CultureInfo.InvariantCulture), 1, long.MaxValue);
         long zxid = long.Parse(
             last.RootElement.GetProperty("zxid").GetString()!, // Not null: it is text.

@@ -28,7 +28,8 @@ internal interface IStorage
     IStorageFile? Open(string name);
 
     /// <summary>
-    /// Returns a function that tells whether a name still leads to the file that it has now. In doubt that says yes.
+    /// Returns a function that tells whether a name still leads to the file that it has now. If the system cannot
+    /// tell, the function returns true.
     /// </summary>
     Func<bool> Follow(string name);
 

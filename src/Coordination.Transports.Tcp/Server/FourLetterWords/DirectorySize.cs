@@ -33,7 +33,8 @@ internal sealed class DirectorySize(Func<long> measure, TimeSpan patience)
                 _measuring = begun = new(WorkScheduler.ThreadPool, () => Interlocked.Exchange(ref _bytes, measure()));
         }
 
-        begun?.HasEnded(patience);
+        if (begun?.HasEnded(patience) == true)
+            begun.TakeResult(); // It throws if the directory cannot be read.
         return Volatile.Read(ref _bytes);
     }
 }

@@ -26,9 +26,10 @@ public sealed class FullLinkTests
             first.Send(2, _part);
         Assert.False(loss.IsCompleted);
 
-        for (int i = 0; i < Fitting; i++)
-            first.Send(2, _part);
+        first.Send(2, _part);
         await loss;
+        for (int i = 0; i < Fitting; i++)
+            first.Send(2, _part); // If lost ones counted, these would keep the link full.
         address.SetResult(null);
         for (int i = 0; i < Fitting; i++)
             await heard.NextMessageAsync();

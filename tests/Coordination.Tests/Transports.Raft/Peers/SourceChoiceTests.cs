@@ -5,37 +5,52 @@ using Coordination.Transports.Raft.Peers;
 namespace Coordination.Tests.Transports.Raft.Peers;
 
 /// <summary>A replica listens at a second IP of its machine.</summary>
-public sealed class SourceChoiceTests
+public sealed class SourceChoiceTests : IDisposable
 {
+    private const string First = "127.0.0.1";
     private const string Second = "127.0.0.2";
 
-    [Theory]
-    [InlineData(false, 0, Second)]
-    [InlineData(false, 1, Second)]
-    [InlineData(false, 2, "127.0.0.1")]
-    [InlineData(false, 3, Second)]
-    [InlineData(true, 0, "127.0.0.1")]
-    public void A_new_one_dials_from_there_unless_that_keeps_failing(bool hasJoined, int refusals, string source)
+    private readonly SourceChoice _choice = new(IPAddress.Parse(Second));
+    private readonly Socket _other = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+
+    public SourceChoiceTests()
     {
         if (!OperatingSystem.IsLinux())
             throw TestPlatform.Needs("Linux");
-        var choice = new SourceChoice(IPAddress.Parse(Second));
-        using var other = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        other.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        var address = Assert.IsType<IPEndPoint>(other.LocalEndPoint);
-        for (int i = 0; i < refusals; i++)
-            Assert.Throws<SocketException>(Dial);
-        other.Listen();
+        _other.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+    }
 
-        Dial();
+    public void Dispose() => _other.Dispose();
 
-        using Socket accepted = other.Accept();
-        Assert.Equal(source, Assert.IsType<IPEndPoint>(accepted.RemoteEndPoint).Address.ToString());
+    [Fact]
+    public void It_dials_from_there_after_a_connection_without_answers_and_stays_with_that()
+    {
+        _other.Listen();
+        Assert.Equal(First, Dial());
 
-        void Dial()
-        {
-            using Socket socket = PeerAddress.SocketFor(address);
-            choice.Connect(socket, address, TimeSpan.FromMinutes(1), hasJoined);
-        }
+        _choice.TryOther();
+        Assert.Equal((Second, Second), (Dial(), Dial()));
+
+        _choice.TryOther();
+        Assert.Equal(First, Dial());
+    }
+
+    [Fact]
+    public void After_a_failure_the_system_chooses_again()
+    {
+        _choice.TryOther();
+        Assert.Throws<SocketException>(Dial);
+        _other.Listen();
+
+        Assert.Equal(First, Dial());
+    }
+
+    private string Dial()
+    {
+        var address = Assert.IsType<IPEndPoint>(_other.LocalEndPoint);
+        using Socket socket = PeerAddress.SocketFor(address);
+        _choice.Connect(socket, address, TimeSpan.FromMinutes(1));
+        using Socket accepted = _other.Accept();
+        return Assert.IsType<IPEndPoint>(accepted.RemoteEndPoint).Address.ToString();
     }
 }

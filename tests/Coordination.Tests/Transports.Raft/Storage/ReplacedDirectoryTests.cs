@@ -35,8 +35,23 @@ public sealed class ReplacedDirectoryTests : IDisposable
             () => firstLog.Append(Write(Entries(1, 1, bytes: first.Options.SegmentBytes))));
 
         Assert.StartsWith($"{Data} was moved or deleted", error.Message, StringComparison.Ordinal);
+        Assert.True(error.IsDisplaced);
         WriteAheadLog.Open(second, out RecoveredLog recovered).Dispose();
         Assert.Equal(3, recovered.Entries.Count);
+    }
+
+    [Fact]
+    public void A_log_does_not_go_on_behind_a_deleted_segment()
+    {
+        using DataDirectory directory = OpenMember(new DiskStorage(Data));
+        using WriteAheadLog log = WriteAheadLog.Open(directory, out _);
+        log.Append(Write(Entries(1, 1)));
+        File.Delete(Directory.GetFiles(Path.Combine(Data, "log"), $"*{SegmentName.Extension}").Single());
+
+        StorageException error = Assert.Throws<StorageException>(
+            () => log.Append(Write(Entries(2, 1, bytes: directory.Options.SegmentBytes))));
+
+        Assert.True(error.IsDisplaced);
     }
 
     [Fact]

@@ -16,6 +16,9 @@ internal interface IExplainedTransport
     /// </summary>
     bool HasFailed => false;
 
+    /// <summary>Whether it leads to a replica of this process. Its refusal costs almost nothing.</summary>
+    bool IsReplica => false;
+
     /// <summary>Whether it leads to a replica of this process that was never seen to be a full member.</summary>
     bool IsStarting => false;
 

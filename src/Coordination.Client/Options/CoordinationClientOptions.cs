@@ -45,6 +45,7 @@ public sealed class CoordinationClientOptions
     /// <summary>
     /// The longest wait between two attempts to reconnect, from <see cref="MinReconnectDelay"/> to 10 min; 5 s by
     /// default. While a session stands it is at most a sixth of the session's time-out, on Apache ZooKeeper a tenth.
+    /// With only the replica of the own process it is at most 250 ms, or <see cref="MinReconnectDelay"/>.
     /// </summary>
     public TimeSpan MaxReconnectDelay { get; set; } = TimeSpan.FromSeconds(5);
 

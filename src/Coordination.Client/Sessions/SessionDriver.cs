@@ -43,7 +43,7 @@ internal sealed partial class SessionDriver
         _transports = [.. transports.Select(static one => (one as ISharedTransport)?.ForOneClient() ?? one)];
         _options = options;
         _logger = logger;
-        _machine = new SessionMachine(SessionSettings.For(options, transports.Count, core.Clock));
+        _machine = new SessionMachine(SessionSettings.For(options, transports, core.Clock));
         _timer = new SessionTimer(core.Clock, core.OnTimer);
         _prover = new SessionProver(pipe, _machine, core.Clock);
         _direct = new DirectProof(_machine, current, pipe, core.Clock, transports);

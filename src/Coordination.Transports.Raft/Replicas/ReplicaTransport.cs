@@ -13,6 +13,8 @@ internal sealed class ReplicaTransport(CoordinationEnsemble ensemble) : ITranspo
 
     public ConnectionOrigin Origin { get; init; } = ConnectionOrigin.InProcess;
 
+    public bool IsReplica => true;
+
     public bool IsStarting => !_wasReady;
 
     public string? Obstacle => ensemble.Obstacle;

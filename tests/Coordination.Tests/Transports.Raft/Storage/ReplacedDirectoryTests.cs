@@ -49,7 +49,7 @@ public sealed class ReplacedDirectoryTests : IDisposable
         File.Delete(Directory.GetFiles(Path.Combine(Data, "log"), $"*{SegmentName.Extension}").Single());
 
         StorageException error = Assert.Throws<StorageException>(
-            () => log.Append(Write(Entries(2, 1, bytes: directory.Options.SegmentBytes))));
+            () => log.Append(Write(Entries(2, 2, bytes: directory.Options.SegmentBytes))));
 
         Assert.True(error.IsDisplaced);
     }

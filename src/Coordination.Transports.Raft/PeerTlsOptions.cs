@@ -22,7 +22,7 @@ public sealed class PeerTlsOptions
     /// Returns this member's certificate with its private key; required. It is called at every handshake, so a renewed
     /// certificate takes effect by itself: see <see cref="Tcp.Tls.PemCertificate"/>. It is also called every five
     /// minutes, to warn of a wrong chain or a near expiry. The member uses it both as a client and as a server. A
-    /// handshake waits 10 s for it. If calls hang, the pause before the next one doubles each time. It must
+    /// handshake waits 10 s for it. If calls hang, the pause before the next one doubles each time. The function must
     /// be thread-safe.
     /// </summary>
     public Func<X509Certificate2> Certificate { get; init; } = null!; // Not null after the options are validated.

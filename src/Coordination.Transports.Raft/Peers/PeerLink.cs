@@ -38,7 +38,7 @@ internal sealed class PeerLink(
     private readonly IWorkScheduler _scheduler = scheduler;
     private readonly PeerOutage _outage = new(links.Time);
     private readonly BriefConnections _brief = new(links.Time, links.Tick);
-    private readonly SourceChoice _source = new(links.Listening);
+    private readonly SourceChoice _source = new(links.Listening, links.PrefersListening);
     private readonly HostLookups _lookups = new(scheduler, links.Time, Dns.GetHostAddresses, GraceOfDns);
     private byte[]? _buffer; // Made by the first send, where a full heap costs only that attempt.
     private Socket? _socket;

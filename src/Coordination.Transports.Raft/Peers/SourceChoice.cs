@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 
 namespace Coordination.Transports.Raft.Peers;
 
@@ -9,21 +10,24 @@ namespace Coordination.Transports.Raft.Peers;
 /// allow only the system's choice, so that comes first, and again after each failure.
 /// </summary>
 /// <param name="listening">The IP at which this replica listens.</param>
-internal sealed class SourceChoice(IPAddress listening)
+/// <param name="prefersListening">The choice of all links. The replica makes new ones while it joins.</param>
+internal sealed class SourceChoice(IPAddress listening, StrongBox<bool> prefersListening)
 {
-    private bool _prefersListening;
+    private bool _wasBound;
+    private bool _hasBoundInVain;
 
     /// <summary>Changes the choice, because the last connection has brought no answer.</summary>
-    public void TryOther() => _prefersListening = !_prefersListening;
+    public void TryOther() => Volatile.Write(ref prefersListening.Value, !_wasBound);
 
     /// <exception cref="SocketException">The other side refuses, or does not answer within the patience.</exception>
     public void Connect(Socket socket, IPEndPoint address, TimeSpan patience)
     {
-        bool binds = _prefersListening && listening.AddressFamily == address.AddressFamily;
-        _prefersListening = false;
-        if (binds)
+        _wasBound = Volatile.Read(ref prefersListening.Value) && !_hasBoundInVain
+            && listening.AddressFamily == address.AddressFamily;
+        _hasBoundInVain = _wasBound; // Until it has connected.
+        if (_wasBound)
             socket.Bind(new IPEndPoint(listening, 0));
         PeerDialling.Connect(socket, address, patience);
-        _prefersListening = binds; // The other side would take another IP for a move.
+        _hasBoundInVain = false;
     }
 }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using Coordination.Transports.Raft.Peers;
 
 namespace Coordination.Tests.Transports.Raft.Peers;
@@ -10,25 +11,29 @@ public sealed class SourceChoiceTests : IDisposable
     private const string First = "127.0.0.1";
     private const string Second = "127.0.0.2";
 
-    private readonly SourceChoice _choice = new(IPAddress.Parse(Second));
+    private readonly StrongBox<bool> _ofAllLinks = new();
     private readonly Socket _other = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+    private SourceChoice _choice;
 
     public SourceChoiceTests()
     {
         if (!OperatingSystem.IsLinux())
             throw TestPlatform.Needs("Linux");
+        _choice = new SourceChoice(IPAddress.Parse(Second), _ofAllLinks);
         _other.Bind(new IPEndPoint(IPAddress.Loopback, 0));
     }
 
     public void Dispose() => _other.Dispose();
 
     [Fact]
-    public void It_dials_from_there_after_a_connection_without_answers_and_stays_with_that()
+    public void It_dials_from_there_after_a_connection_without_answers_and_so_does_a_later_link()
     {
         _other.Listen();
         Assert.Equal(First, Dial());
 
         _choice.TryOther();
+        Assert.Equal(Second, Dial());
+        _choice = new SourceChoice(IPAddress.Parse(Second), _ofAllLinks);
         Assert.Equal((Second, Second), (Dial(), Dial()));
 
         _choice.TryOther();

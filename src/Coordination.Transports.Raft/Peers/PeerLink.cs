@@ -38,7 +38,6 @@ internal sealed class PeerLink(
     private readonly IWorkScheduler _scheduler = scheduler;
     private readonly PeerOutage _outage = new(links.Time);
     private readonly BriefConnections _brief = new(links.Time, links.Tick);
-    private readonly SourceChoice _source = new(links.Listening, links.PrefersListening);
     private readonly HostLookups _lookups = new(scheduler, links.Time, Dns.GetHostAddresses, GraceOfDns);
     private byte[]? _buffer; // Made by the first send, where a full heap costs only that attempt.
     private Socket? _socket;
@@ -122,10 +121,7 @@ internal sealed class PeerLink(
         {
             if (HasEnded())
                 OnClosed();
-            bool isDoubted = Interlocked.Exchange(ref _isDoubted, false);
-            if (isDoubted && _stream is not null && !links.Self().Replica.HasJoined)
-                _source.TryOther();
-            if (isDoubted || HasJoinedSince())
+            if (Interlocked.Exchange(ref _isDoubted, false) || HasJoinedSince())
                 HangUp();
             if (_stream is not null || TryDial())
                 Send(messages);
@@ -175,7 +171,7 @@ internal sealed class PeerLink(
         _dialled = endPoint.ToString();
         links.Dialling?.Invoke(peer, endPoint);
         socket.NoDelay = true;
-        _source.Connect(socket, endPoint, links.Patience);
+        PeerDialling.Connect(socket, endPoint, links.Patience);
         socket.SendTimeout = socket.ReceiveTimeout = (int)links.Patience.TotalMilliseconds;
         PeerHello self = links.Self();
         _hasDialledBeforeJoining = !self.Replica.HasJoined;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using System.Runtime.CompilerServices;
 using Coordination.Transports.Raft.Storage;
 using Microsoft.Extensions.Logging;
 
@@ -29,12 +28,6 @@ internal sealed record PeerLinks(
 
     /// <summary>See <see cref="RaftReplicaOptions.Tick"/>.</summary>
     public required TimeSpan Tick { get; init; }
-
-    /// <summary>The IP at which this replica listens.</summary>
-    public required IPAddress Listening { get; init; }
-
-    /// <summary>Whether the links dial from that IP: see <see cref="SourceChoice"/>.</summary>
-    public StrongBox<bool> PrefersListening { get; } = new();
 
     /// <summary>See <see cref="RaftReplicaOptions.FindAddress"/>.</summary>
     public Func<byte, string?>? FindAddress { get; init; }

@@ -76,7 +76,6 @@ internal sealed class TcpPeers(RaftReplicaOptions options, ILogger logger) : IPe
             logger)
         {
             Tick = options.Tick,
-            Listening = own.Address,
             FindAddress = options.FindAddress,
             Discovered = id => _found.GetValueOrDefault(id),
             IsStranger = replica => _routes.GetValueOrDefault(replica.ReplicaId)?.LeadsTo(replica) == false,
